@@ -53,6 +53,7 @@ artefact_names() {
   BASE=$(base_name)
   IMAGES=images-$ERA-$(printf '%s\n' "${PARTS[@]}" "$(hash_of "$make/images.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX" | sha256sum | cut -c1-12)
   trees=("$files/kubeadm" "$lib/packages.sh")
+  [ "$MAKER" != kubeadm-keepalived ] || trees+=("$lib/makers/kubeadm.sh" "$files/keepalived")
   [ "$MAKER" != kubespray ] || trees=("${ERA_TREES[@]/#/$files/}" "$lib/etcd-certificates.sh" "$lib/host-files.sh")
   START=start-$ERA-$MAKER-$(printf '%s\n' "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" \
     "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")" | sha256sum | cut -c1-12)

@@ -11,10 +11,12 @@ LAB_NET=10.200.70
 LAB_NET6=fd00:10:200:70:
 LAB_CONTROLLER=$LAB_NET.1
 LAB_CONTROLLER6=$LAB_NET6:1
+# The address that keepalived moves, where the lab has one.
+LAB_VIP=$LAB_NET.10
 LAB_LINK=fast
 LAB_FAR=
 LAB_DOWNLOAD=''
-MAKERS=(kubespray kubeadm)
+MAKERS=(kubespray kubeadm kubeadm-keepalived)
 MAKER=${MAKER:-kubespray}
 LAB_PODS=10.233.64.0/18
 LAB_SERVICES=10.233.0.0/18

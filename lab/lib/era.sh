@@ -25,9 +25,10 @@ era_set() {
       etcd=etcd-3.5 containerd=containerd-1.7 ERA_PAUSE=3.10
       ERA_TREES+=(host-containerd-1.7)
       ;;
-    1.32) etcd='etcd-3.5' ERA_PAUSE=3.10 ;;
-    1.33 | 1.34) etcd='etcd-3.5' ;;
-    1.35 | 1.36 | 1.37) ;;
+    1.32 | 1.33) etcd='etcd-3.5' ERA_PAUSE=3.10 ;;
+    1.34) etcd='etcd-3.5' ;;
+    1.35) ;;
+    1.36 | 1.37) ERA_PAUSE=3.10.2 ;;
     1.38) etcd=etcd-3.7 containerd=containerd-2.3 ERA_PAUSE=3.10.2 ;;
     *) fail "no lab of Kubernetes $ERA; there are: ${ERAS[*]}" ;;
   esac

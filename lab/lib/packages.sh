@@ -32,3 +32,28 @@ package_of() {
   dpkg-deb --root-owner-group -Znone -b "$root" "$dir/$name.deb"
   rm -rf "$root"
 }
+
+# packages_repository DIR PACKAGE...: a folder that apt installs these from, with all that the hosts' base lacks for them.
+packages_repository() {
+  local dir=$1 deb
+  shift
+  mkdir -p "$dir/partial"
+  debian_update
+  apt-get -q -y --download-only --no-install-recommends -o APT::Sandbox::User=root -o "Dir::Cache::archives=$dir" \
+    -o "Dir::State::status=$BASE_ROOT/var/lib/dpkg/status" install "$@"
+  rm -rf "$dir/partial" "$dir/lock"
+  (
+    cd "$dir" || exit
+    for deb in *.deb; do
+      dpkg-deb -f "$deb" Package Version Architecture Maintainer Depends Pre-Depends Description
+      printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "$deb" "$(stat -c %s "$deb")" "$(sha256sum "$deb" | cut -d' ' -f1)"
+    done >Packages
+  )
+}
+
+# packages_source DIR UPPER: a host whose apt knows that folder, and nothing else.
+packages_source() {
+  install -d "$2/srv" "$2/etc/apt"
+  cp -r "$1" "$2/srv/packages"
+  echo 'deb [trusted=yes] file:/srv/packages ./' >"$2/etc/apt/sources.list"
+}

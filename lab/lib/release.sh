@@ -1,0 +1,38 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2153 # cache.sh and era.sh set them.
+# What `kubegraft upgrade` needs of the lab.
+
+# cmd_release ERA FOLDER: another Kubernetes, in the layout that `kubegraft fetch` leaves.
+cmd_release() {
+  need_root
+  era_set "$1"
+  ! era_is_old || fail "Kubernetes $1 is too old for kubegraft upgrade"
+  artefact_names
+  export LAB_DIR CACHE RUN LAB_NAME ERA MAKER
+  need_space "$CACHE" 6
+  left_of "${PARTS[@]}" "$IMAGES"
+  make_programs
+  artefact "$IMAGES" 'container images' "$LAB_DIR/make/images.sh"
+  local name dest
+  dest=$2/$ERA_KUBERNETES/linux-$(dpkg --print-architecture)
+  mkdir -p "$dest"
+  rm -f "$dest/SHA256SUMS"
+  for name in kubeadm kubelet kubectl; do cp "$(program "$name")" "$dest/"; done
+  for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do cp "$CACHE/$IMAGES/$name.tar" "$dest/"; done
+  (cd "$dest" && sha256sum kube* >.SHA256SUMS && mv .SHA256SUMS SHA256SUMS)
+  say "$ERA_KUBERNETES is in $dest"
+}
+
+# cmd_images: there is no registry, and a drain moves the lab's workloads to nodes that have joined without their images.
+cmd_images() {
+  need_root
+  artefact_names
+  local host name
+  for host in "${LAB_HOSTS[@]}"; do
+    "$LAB_DIR/lab" sh "$host" test -S /run/containerd/containerd.sock </dev/null || continue
+    for name in busybox coredns; do
+      "$LAB_DIR/lab" sh "$host" ctr -n k8s.io images import --platform "linux/$(dpkg --print-architecture)" - \
+        <"$CACHE/$IMAGES/$name.tar" >/dev/null
+    done
+  done
+}
