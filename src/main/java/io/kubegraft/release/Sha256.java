@@ -1,0 +1,51 @@
+package io.kubegraft.release;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A checksum.
+///
+/// @param hex 64 digits in lower case
+public record Sha256(String hex) {
+  private static final Pattern WRITTEN = Pattern.compile("[0-9a-fA-F]{64}");
+  private static final int BUFFER = 1 << 16;
+
+  public static Optional<Sha256> parse(String text) {
+    return WRITTEN.matcher(text).matches()
+        ? Optional.of(new Sha256(text.toLowerCase(Locale.ROOT)))
+        : Optional.empty();
+  }
+
+  /// Reads the whole file, piece by piece.
+  public static Sha256 of(Path file) throws IOException {
+    MessageDigest digest = digest();
+    byte[] buffer = new byte[BUFFER];
+    try (InputStream in = Files.newInputStream(file)) {
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        digest.update(buffer, 0, read);
+      }
+    }
+    return new Sha256(HexFormat.of().formatHex(digest.digest()));
+  }
+
+  private static MessageDigest digest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has it", e);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return hex;
+  }
+}

@@ -1,0 +1,82 @@
+package io.kubegraft.release;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Asks the programs of releases about settings, and remembers the answers: a plan is made twice,
+/// and most hosts ask the same. Nothing is run whose checksum is wrong.
+public final class Trials {
+  private final Map<Release.Stored, Boolean> whole = new ConcurrentHashMap<>();
+  private final Map<Question, Answer> answers = new HashMap<>();
+
+  /// Would this program start with these arguments?
+  public record Question(Release.Stored program, List<String> arguments) {}
+
+  /// @param unknown why it could not be asked
+  public record Answer(List<RefusedSetting> refused, Optional<String> unknown) {}
+
+  /// Those that can't be read, or are not what was fetched.
+  public List<Release.Stored> damaged(List<Release.Stored> files) {
+    Map<Release.Stored, Boolean> found = SideBySide.each(files, this::isWhole);
+    return files.stream().filter(file -> !found.getOrDefault(file, false)).toList();
+  }
+
+  private boolean isWhole(Release.Stored file) {
+    return whole.computeIfAbsent(
+        file,
+        _ -> {
+          try {
+            return Sha256.of(file.path()).equals(file.sha256());
+          } catch (IOException e) {
+            return false;
+          }
+        });
+  }
+
+  /// @param questions by whoever asks
+  public <T> Map<T, Answer> ask(Map<T, Question> questions) {
+    answers.putAll(
+        SideBySide.each(
+            questions.values().stream().distinct().filter(it -> !answers.containsKey(it)).toList(),
+            this::answer));
+    Map<T, Answer> all = new LinkedHashMap<>();
+    questions.forEach(
+        (who, question) -> all.put(who, Objects.requireNonNull(answers.get(question))));
+    return all;
+  }
+
+  private Answer answer(Question question) {
+    if (!isWhole(question.program())) {
+      return new Answer(List.of(), Optional.of("its checksum is wrong"));
+    }
+    try {
+      return new Answer(refused(question.program(), question.arguments()), Optional.empty());
+    } catch (IOException e) {
+      return new Answer(List.of(), Optional.of(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private static List<RefusedSetting> refused(Release.Stored stored, List<String> arguments)
+      throws IOException {
+    if (!stored.file().isImage()) {
+      return new ProgramTrial(stored.path()).refuses(arguments);
+    }
+    Path folder = Files.createTempDirectory("kubegraft-trial");
+    Path program = folder.resolve(stored.file().program());
+    try {
+      new ImageArchive(stored.path()).extract(stored.file().program(), program);
+      return new ProgramTrial(program).refuses(arguments);
+    } finally {
+      Files.deleteIfExists(program);
+      Files.delete(folder);
+    }
+  }
+}
