@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -43,7 +44,9 @@ import picocli.CommandLine.Spec;
       "  # Show what would be done",
       "  kubegraft endpoint api.example.org:6443 -i inventory.ini --plan",
       "  # Do it, also after an interrupted run",
-      "  kubegraft endpoint api.example.org:6443 -i inventory.ini"
+      "  kubegraft endpoint api.example.org:6443 -i inventory.ini",
+      "  # Without a load balancer, a virtual address or DNS",
+      "  kubegraft endpoint k8s-api.local:6443 --local-proxy -i inventory.ini"
     })
 final class EndpointCommand implements Callable<Integer>, PlanningCommand {
   private static final Pattern NAME =
@@ -59,6 +62,13 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
               + " (port: 6443 if it is left out).")
   private String address = "";
 
+  @Option(
+      names = "--local-proxy",
+      description =
+          "There is no such address in the network: every worker gets an nginx of its own that leads"
+              + " to all API servers, and HOST means each host itself, by its /etc/hosts.")
+  private boolean local;
+
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -68,7 +78,9 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Operator operator() {
-    return sources.operator(ssh, Optional.empty()).changingBy("endpoint " + Shell.word(address));
+    return sources
+        .operator(ssh, Optional.empty())
+        .changingBy("endpoint " + Shell.word(address) + options());
   }
 
   @Override
@@ -77,23 +89,33 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
     return Session.open(sources.read(), ssh, Scope.Accepted.NOTHING, List.of(), ready);
   }
 
+  private String options() {
+    return local ? " --local-proxy" : "";
+  }
+
   /// As kubeadm's configuration has it.
   private String endpoint() {
     String host = HostPort.host(address);
     String port = HostPort.port(address);
-    if (!NAME.matcher(host).matches()
-        || !PORT.matcher(port).matches()
-        || Integer.parseInt(port) > LAST_PORT) {
+    if (!NAME.matcher(host).matches()) {
       throw new InputException(
-          "`" + address + "` is not an address of the form HOST:PORT",
-          Next.kubegraft("endpoint api.example.org:6443"));
+          "`"
+              + address
+              + "` is not an address of the form HOST:PORT"
+              + (address.contains("://") ? ": leave out what is before the host" : ""),
+          Next.kubegraft("endpoint api.example.org:6443" + options()));
+    }
+    if (!PORT.matcher(port).matches() || Integer.parseInt(port) > LAST_PORT) {
+      throw new InputException(
+          "port " + port + " is not a number from 1 to " + LAST_PORT,
+          Next.kubegraft("endpoint " + HostPort.of(host, "6443") + options()));
     }
     return HostPort.of(host, port);
   }
 
   @Override
   public Change.Planning planning() {
-    return new Leading(endpoint());
+    return new Leading(endpoint(), local);
   }
 
   @Override
@@ -101,15 +123,15 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
     return doing.carryOut(output, run, this, spec);
   }
 
-  private record Leading(String endpoint) implements Change.Planning {
+  private record Leading(String endpoint, boolean local) implements Change.Planning {
     @Override
     public Session.Planned plan(Session session) {
-      return session.leadingTo(endpoint);
+      return session.leadingTo(endpoint, local);
     }
 
     @Override
     public Session.Planned again(Session session, Session.Planned before) {
-      return session.leadingTo(endpoint);
+      return session.leadingTo(endpoint, local);
     }
 
     @Override

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "kubegraft",
     description = {
-      "Adds nodes to live Kubernetes clusters, removes and replaces them, over SSH, from the"
-          + " Ansible inventory you keep for Kubespray.",
+      "Adds nodes to live Kubernetes clusters, removes and replaces them, over SSH, from your"
+          + " Ansible inventory.",
       "Without a cluster: ./kubegraft demo, in a checkout of the sources, creates one and grows it."
     },
     mixinStandardHelpOptions = true,
@@ -22,11 +22,13 @@ import picocli.CommandLine.Command;
       ReplaceCommand.class,
       RecoverCommand.class,
       EndpointCommand.class,
+      UpgradeCommand.class,
       StatusCommand.class,
       DiagramCommand.class,
       CheckCommand.class,
       FirstInventoryCommand.class,
       TrustCommand.class,
+      FetchCommand.class,
       RunsCommand.class,
       ServeCommand.class,
       ExplainCommand.class,

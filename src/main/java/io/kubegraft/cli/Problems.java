@@ -20,6 +20,7 @@ import io.kubegraft.session.StoppedException;
 import io.kubegraft.view.ErrorText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -28,6 +29,9 @@ import picocli.CommandLine.ParseResult;
 
 /// From what went wrong to what is said and how the program ends. The only place that knows both.
 final class Problems implements IExecutionExceptionHandler, IParameterExceptionHandler {
+  /// What stands before the host of an address. Who repeats what was typed need not think of it.
+  private static final Pattern LOGIN = Pattern.compile("(https?://)(?:[^\\s/]+|[^\\s/:]*:\\S+)@");
+
   /// What is said of an exception, and how the program ends with it.
   private record Told(int exitCode, Problem problem) {}
 
@@ -129,7 +133,11 @@ final class Problems implements IExecutionExceptionHandler, IParameterExceptionH
   private static int tell(int exitCode, Problem problem, Operator operator) {
     System.out.flush();
     System.err.print(
-        ErrorText.render(problem, Views.look(Terminal.Stream.ERR, System.getenv(), operator)));
+        LOGIN
+            .matcher(
+                ErrorText.render(
+                    problem, Views.look(Terminal.Stream.ERR, System.getenv(), operator)))
+            .replaceAll("$1USER:PASSWORD@"));
     System.err.flush();
     return exitCode;
   }

@@ -23,6 +23,7 @@ import java.util.Set;
 /// @param certificateEnds when each certificate ends, ISO instant, by path
 /// @param kubectl path of kubectl, if there is one
 /// @param components what each component that runs there is given
+/// @param front what it does for the API's one address
 public record ControlPlaneModel(
     String host,
     List<String> shared,
@@ -32,7 +33,8 @@ public record ControlPlaneModel(
     Set<String> sans,
     Map<String, String> certificateEnds,
     Optional<String> kubectl,
-    Map<Component.Name, Component> components) {
+    Map<Component.Name, Component> components,
+    ApiFront front) {
   public ControlPlaneModel {
     shared = List.copyOf(shared);
     servers = Map.copyOf(servers);

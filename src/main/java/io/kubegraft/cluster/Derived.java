@@ -58,13 +58,15 @@ public record Derived(
     /// @param certificateEnds when each certificate ends, by path
     /// @param haproxy whether its local proxy is one; else it is an nginx
     /// @param services without which it is no node, or no member, after its next boot
+    /// @param front what it does for the API's one address
     record Files(
         List<String> upstreams,
         Map<String, String> kubeconfigs,
         Map<String, String> etcdPeers,
         Map<String, Instant> certificateEnds,
         boolean haproxy,
-        List<Service> services)
+        List<Service> services,
+        ApiFront front)
         implements OnHost {
       public Files {
         upstreams = List.copyOf(upstreams);
@@ -88,7 +90,7 @@ public record Derived(
           Map<String, String> etcdPeers,
           Map<String, Instant> certificateEnds,
           boolean haproxy) {
-        this(upstreams, kubeconfigs, etcdPeers, certificateEnds, haproxy, List.of());
+        this(upstreams, kubeconfigs, etcdPeers, certificateEnds, haproxy, List.of(), ApiFront.NONE);
       }
 
       public Optional<String> kubeletServer() {

@@ -1,8 +1,11 @@
 package io.kubegraft.cluster;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What makes a donor's host a Kubernetes node: what a newcomer is given.
 ///
@@ -86,12 +89,37 @@ public record NodeModel(
     return with(files, others, server);
   }
 
+  /// The same where those of its programs that packages brought are installed, not copied.
+  public NodeModel installed() {
+    Map<String, String> all = new HashMap<>(packages);
+    Set<String> brought = new HashSet<>();
+    settings
+        .owned()
+        .forEach(it -> {
+          all.put(it.name(), it.version());
+          brought.addAll(it.files());
+        });
+    return with(
+        files.stream().filter(file -> !brought.contains(file.path())).toList(),
+        startImages,
+        kubeletServer,
+        all);
+  }
+
   private NodeModel with(List<ModelFile> itsFiles, List<String> itsStart, String server) {
+    return with(itsFiles, itsStart, server, packages);
+  }
+
+  private NodeModel with(
+      List<ModelFile> itsFiles,
+      List<String> itsStart,
+      String server,
+      Map<String, String> itsPackages) {
     return new NodeModel(
         node,
         host,
         itsFiles,
-        packages,
+        itsPackages,
         runtimeUnit,
         images,
         itsStart,
@@ -128,6 +156,7 @@ public record NodeModel(
   /// @param stays files of its own that nobody else gets, and why
   /// @param pods where its kubelet keeps pods and their volumes
   /// @param images where its container runtime keeps images and containers
+  /// @param owned packages that its programs are from
   public record Settings(
       boolean swapTaken,
       Optional<String> resolvConf,
@@ -137,7 +166,8 @@ public record NodeModel(
       List<Linked> linked,
       Map<String, String> stays,
       DataFolder pods,
-      DataFolder images) {
+      DataFolder images,
+      List<OwnedPackage> owned) {
     public static final Settings NONE = new Settings(false, Optional.empty(), Map.of(), List.of());
 
     public Settings(
@@ -169,6 +199,45 @@ public record NodeModel(
           new DataFolder(DataFolder.IMAGES, ""));
     }
 
+    /// With programs that nobody's packages brought.
+    public Settings(
+        boolean swapTaken,
+        Optional<String> resolvConf,
+        Map<String, String> runtimes,
+        List<String> hostsLines,
+        Optional<String> cniPlugins,
+        List<Linked> linked,
+        Map<String, String> stays,
+        DataFolder pods,
+        DataFolder images) {
+      this(
+          swapTaken,
+          resolvConf,
+          runtimes,
+          hostsLines,
+          cniPlugins,
+          linked,
+          stays,
+          pods,
+          images,
+          List.of());
+    }
+
+    /// The same with programs from these packages.
+    public Settings from(List<OwnedPackage> packages) {
+      return new Settings(
+          swapTaken,
+          resolvConf,
+          runtimes,
+          hostsLines,
+          cniPlugins,
+          linked,
+          stays,
+          pods,
+          images,
+          packages);
+    }
+
     /// The same with what grows in other places.
     public Settings keeping(DataFolder itsPods, DataFolder itsImages) {
       return new Settings(
@@ -180,10 +249,12 @@ public record NodeModel(
           linked,
           stays,
           itsPods,
-          itsImages);
+          itsImages,
+          owned);
     }
 
     public Settings {
+      owned = List.copyOf(owned);
       linked = List.copyOf(linked);
       stays = Map.copyOf(stays);
       runtimes = Map.copyOf(runtimes);
@@ -197,10 +268,16 @@ public record NodeModel(
   /// @param servingCertificates whether it asks the cluster for the certificate that it serves with
   ///   (`serverTLSBootstrap`)
   /// @param kubeadm version of the kubeadm beside it, `v1.35.4`; empty if it didn't say
+  /// @param kubeadmFlags what its unit takes from kubeadm-flags.env
   public record Kubelet(
-      String env, String unit, String version, boolean servingCertificates, String kubeadm) {
+      String env,
+      String unit,
+      String version,
+      boolean servingCertificates,
+      String kubeadm,
+      String kubeadmFlags) {
     public Kubelet(String env, String unit, String version, boolean servingCertificates) {
-      this(env, unit, version, servingCertificates, "");
+      this(env, unit, version, servingCertificates, "", "");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kubegraft.cluster;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -10,7 +11,8 @@ import java.util.Map;
 /// @param budgets the PodDisruptionBudgets that cover one of them
 public record Occupancy(List<PodInfo> pods, Map<String, Resources> room, List<Budget> budgets) {
   public Occupancy {
-    pods = List.copyOf(pods);
+    // In order, so that those of one node are found without a look at all others.
+    pods = pods.stream().sorted(Comparator.comparing(PodInfo::node)).toList();
     room = Map.copyOf(room);
     budgets = List.copyOf(budgets);
   }
@@ -41,6 +43,23 @@ public record Occupancy(List<PodInfo> pods, Map<String, Resources> room, List<Bu
   }
 
   public List<PodInfo> on(String node) {
-    return pods.stream().filter(pod -> pod.node().equals(node)).toList();
+    int first = first(node, false);
+    return pods.subList(first, first(node, true));
+  }
+
+  /// @param after whether the first one of a later node is asked for
+  private int first(String node, boolean after) {
+    int low = 0;
+    int high = pods.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int order = pods.get(middle).node().compareTo(node);
+      if (order < 0 || (after && order == 0)) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// A pod, as far as it matters to whoever empties its node.
 ///
@@ -56,7 +57,23 @@ public record PodInfo(
             .orElse(name);
   }
 
+  /// What pods are pods of, and how many of each: `default/web (2)`, in order.
+  public static List<String> workloads(List<PodInfo> pods) {
+    Map<String, Integer> counts = new TreeMap<>();
+    pods.forEach(pod -> counts.merge(pod.workload(), 1, Integer::sum));
+    return counts.entrySet().stream()
+        .map(each -> each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + ")"))
+        .toList();
+  }
+
   public boolean isOfDaemonSet() {
     return owner.filter(by -> by.kind().equals("DaemonSet")).isPresent();
+  }
+
+  /// Whether it is one of a number that its controller keeps ready, on whichever node.
+  public boolean isReplica() {
+    return owner
+        .filter(by -> by.kind().equals("ReplicaSet") || by.kind().equals("StatefulSet"))
+        .isPresent();
   }
 }

@@ -1,16 +1,22 @@
 package io.kubegraft.graft;
 
+import io.kubegraft.graft.controlplane.AddressRelease;
+import io.kubegraft.graft.controlplane.AddressSharing;
 import io.kubegraft.graft.controlplane.ApiServerUpdate;
 import io.kubegraft.graft.controlplane.BalancerCommand;
 import io.kubegraft.graft.controlplane.ClusterInfoMap;
+import io.kubegraft.graft.controlplane.ControlPlaneUpgrade;
 import io.kubegraft.graft.controlplane.ControlPlanes;
 import io.kubegraft.graft.controlplane.EndpointFollow;
+import io.kubegraft.graft.controlplane.HaproxyUpdate;
 import io.kubegraft.graft.controlplane.JoinControlPlaneNode;
 import io.kubegraft.graft.controlplane.JoiningMember;
+import io.kubegraft.graft.controlplane.KeepalivedUpdate;
 import io.kubegraft.graft.controlplane.KubeProxyServer;
 import io.kubegraft.graft.controlplane.KubeadmConfigMap;
 import io.kubegraft.graft.controlplane.KubeconfigServers;
 import io.kubegraft.graft.controlplane.LiveControlPlanes;
+import io.kubegraft.graft.controlplane.LocalProxyStart;
 import io.kubegraft.graft.controlplane.OutdatedMark;
 import io.kubegraft.graft.controlplane.ProxyUpstreams;
 import io.kubegraft.graft.controlplane.SharedFiles;
@@ -28,6 +34,8 @@ import io.kubegraft.graft.etcd.MemberRemoval;
 import io.kubegraft.graft.etcd.StackedMember;
 import io.kubegraft.graft.host.Preparation;
 import io.kubegraft.graft.image.ImageCopy;
+import io.kubegraft.graft.image.ReleaseCopy;
+import io.kubegraft.graft.image.ReleaseSending;
 import io.kubegraft.graft.join.DonorFiles;
 import io.kubegraft.graft.node.ControlPlaneStop;
 import io.kubegraft.graft.node.CordonNode;
@@ -37,14 +45,20 @@ import io.kubegraft.graft.node.FinishHost;
 import io.kubegraft.graft.node.HostCleaning;
 import io.kubegraft.graft.node.JoinNode;
 import io.kubegraft.graft.node.KubeletServer;
+import io.kubegraft.graft.node.KubeletUpgrade;
 import io.kubegraft.graft.node.NodeDeletion;
 import io.kubegraft.graft.node.NodeFiles;
 import io.kubegraft.graft.node.NodeProof;
+import io.kubegraft.graft.node.OwnNames;
 import io.kubegraft.graft.node.PackageInstall;
 import io.kubegraft.graft.node.PodTrouble;
 import io.kubegraft.graft.node.RuntimeStart;
 import io.kubegraft.graft.node.ServiceStart;
 import io.kubegraft.graft.node.ServingCertificate;
+import io.kubegraft.graft.node.UpgradeCheck;
+import io.kubegraft.graft.node.UpgradeCordon;
+import io.kubegraft.graft.node.UpgradeDrain;
+import io.kubegraft.graft.node.UpgradeUncordon;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.LiveCluster;
@@ -54,6 +68,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import java.util.List;
@@ -102,11 +117,29 @@ public final class WorkFactory {
       }
       case Action.VerifyNode verify -> new NodeProof(cluster.api(), host, verify);
       case Action.RequestServing serving -> new ServingCertificate(cluster.api(), host, serving);
+      case Action.OwnName names -> new OwnNames(host, names);
+      case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
       case Action.EnableService service -> new ServiceStart(host, service);
       case RecoveryAction recovery -> RecoveryWorkFactory.workFor(host, recovery);
       case RemovalAction removal -> removalWork(host, removal);
       case EtcdAction etcd -> etcdWork(host, etcd);
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);
+      case UpgradeAction upgrade -> upgradeWork(host, upgrade);
+    };
+  }
+
+  private Work upgradeWork(Host host, UpgradeAction action) {
+    return switch (action) {
+      case UpgradeAction.SendRelease release -> new ReleaseSending(host, release);
+      case UpgradeAction.CopyRelease release ->
+          new ReleaseCopy(routes, fleet.host(release.donor()), host, release);
+      case UpgradeAction.ControlPlane plane ->
+          new ControlPlaneUpgrade(cluster.api(), new LiveControlPlanes(cluster, down), host, plane);
+      case UpgradeAction.Cordon cordon -> new UpgradeCordon(cluster.api(), cordon);
+      case UpgradeAction.Drain drain -> new UpgradeDrain(cluster.api(), drain);
+      case UpgradeAction.Kubelet kubelet -> new KubeletUpgrade(cluster.api(), host, kubelet);
+      case UpgradeAction.Check check -> new UpgradeCheck(check);
+      case UpgradeAction.Uncordon uncordon -> new UpgradeUncordon(cluster.api(), host, uncordon);
     };
   }
 
@@ -115,6 +148,7 @@ public final class WorkFactory {
       case RemovalAction.Cordon cordon ->
           new CordonNode(cluster.api().pods(), cluster.api(), cordon);
       case RemovalAction.Drain drain -> new DrainNode(cluster.api().pods(), drain);
+      case RemovalAction.LeaveAddress leave -> new AddressRelease(host, leave);
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
       case RemovalAction.RemoveMember member -> new MemberRemoval(host, cluster.etcd(), member);
       case RemovalAction.CleanMember clean -> new MemberCleaning(host, cluster.etcd(), clean);
@@ -172,6 +206,14 @@ public final class WorkFactory {
       case ControlPlaneAction.UpdateApiServer server ->
           new ApiServerUpdate(cluster.api(), planes, host, server);
       case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);
+      case ControlPlaneAction.HaproxyServers haproxy -> new HaproxyUpdate(host, haproxy);
+      case ControlPlaneAction.KeepalivedPeers peers -> new KeepalivedUpdate(host, peers);
+      case ControlPlaneAction.ShareAddress share ->
+          new AddressSharing(
+              fleet.host(share.donor()),
+              host,
+              share.holders().stream().map(fleet::host).toList(),
+              share);
       case ControlPlaneAction.MarkOutdated mark -> new OutdatedMark(cluster.api(), mark);
     };
   }
@@ -181,6 +223,11 @@ public final class WorkFactory {
       @Override
       public void demandRoom(String name) {
         member.demandRoom(name);
+      }
+
+      @Override
+      public Optional<String> standing() {
+        return member.standing();
       }
 
       @Override

@@ -51,7 +51,7 @@ public record ClusterSpec(
   /// @throws InventoryException when a value that is needed can't be resolved or is malformed, when
   ///   two hosts claim one name or address, or when nobody is to be a control plane
   public static ClusterSpec of(Inventory inventory) {
-    return new ClusterSpecReader(inventory.withKubesprayGroups()).read();
+    return new ClusterSpecReader(inventory.withKubesprayGroups(), Optional.empty()).read();
   }
 
   public Optional<HostSpec> host(String name) {

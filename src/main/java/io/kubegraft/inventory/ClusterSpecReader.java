@@ -18,7 +18,11 @@ final class ClusterSpecReader {
   private final Map<String, Integer> places = new HashMap<>();
   private final Map<String, Map<String, String>> settings = new HashMap<>();
 
-  ClusterSpecReader(Inventory inventory) {
+  private final Optional<String> roleAdvice;
+
+  /// @param roleAdvice how a host gets a role, if not by Kubespray's groups
+  ClusterSpecReader(Inventory inventory, Optional<String> roleAdvice) {
+    this.roleAdvice = roleAdvice;
     this.inventory = inventory;
     for (String host : inventory.hostsOf(KubesprayGroups.ETCD)) {
       places.putIfAbsent(host, places.size() + 1);
@@ -73,6 +77,12 @@ final class ClusterSpecReader {
   }
 
   private void requireControlPlane(List<HostSpec> hosts) {
+    if (inventory.hosts().isEmpty()) {
+      throw InventoryException.in(
+          inventory.sources().getFirst(),
+          "It has no hosts.",
+          "To write an inventory from a live cluster: kubegraft inventory HOST > new.ini");
+    }
     if (hosts.stream().noneMatch(host -> host.is(Role.CONTROL_PLANE))) {
       throw InventoryException.in(
           inventory.sources().getFirst(),
@@ -159,7 +169,7 @@ final class ClusterSpecReader {
         Optional.empty(),
         Map.of(),
         inventory.origin(name),
-        KubesprayGroups.mistyped(inventory.groupsOf(name)));
+        roleAdvice.or(() -> KubesprayGroups.mistyped(inventory.groupsOf(name))));
   }
 
   private static Optional<String> readable(Supplier<Optional<String>> value) {

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 ///   the inventory has an address of its own for that
 /// @param settings variables of Kubespray's for one node that differ between the nodes, as text
 /// @param origin where the host is named first
-/// @param mistyped what is wrong with its groups, where one is nearly one of Kubespray's
+/// @param roleAdvice how it gets a role, where adding it to `kube_node` is not the way
 public record HostSpec(
     String name,
     String nodeName,
@@ -44,7 +44,7 @@ public record HostSpec(
     Optional<String> etcdAddress,
     Map<String, String> settings,
     Origin origin,
-    Optional<String> mistyped) {
+    Optional<String> roleAdvice) {
   public HostSpec {
     roles = Collections.unmodifiableSet(new TreeSet<>(roles));
     labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
@@ -79,7 +79,7 @@ public record HostSpec(
         etcdAddress,
         settings,
         origin,
-        mistyped);
+        roleAdvice);
   }
 
   public boolean is(Role role) {

@@ -83,9 +83,22 @@ public final class LiveRoles {
     return likely.isEmpty() ? inventory.hosts() : likely;
   }
 
+  /// What can be said of the inventory while no API server answers: who seems to be a control plane
+  /// is one.
+  public static Inventory unseen(Inventory inventory) {
+    return inventory.with(Map.of(KubesprayGroups.CONTROL_PLANE, likely(inventory)), Map.of());
+  }
+
   /// @param inventory the same with Kubespray's groups
   /// @param meanings what each group was taken for, in words
-  public record Told(Inventory inventory, List<String> meanings) {}
+  public record Told(Inventory inventory, List<String> meanings) {
+    /// Nobody is advised to add a group `kube_node`: all other groups would lose their meaning.
+    public ClusterSpec spec() {
+      String advice =
+          "a new node needs the host variable %1$s=node or %1$s=control_plane".formatted(VARIABLE);
+      return new ClusterSpecReader(inventory.withKubesprayGroups(), Optional.of(advice)).read();
+    }
+  }
 
   public static Told of(Inventory inventory, List<Live> nodes) {
     Map<String, Live> live = new LinkedHashMap<>();

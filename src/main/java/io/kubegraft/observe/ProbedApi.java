@@ -85,4 +85,8 @@ public final class ProbedApi implements Probed {
       case Reply.Unknown(String why) -> new Health.Unknown(why);
     };
   }
+
+  Reply metrics(Duration limit) {
+    return SingleServer.reply(server.ask("GET", "/metrics", JSON, Optional.empty(), limit), 200);
+  }
 }

@@ -182,7 +182,7 @@ final class Admission {
                 ? Donors.ofControlPlane(host, facts, spec, state, scope)
                 : donorOfWorker(host))
             .orElseThrow(() -> out(noDonor(host, facts, controlPlane)));
-    NodeModel model = donorModels.read(models.nodes(), host, donor);
+    NodeModel model = models.as(donorModels.read(models.nodes(), host, donor), host.name());
     Optional<ControlPlaneModel> more =
         controlPlane
             ? Optional.of(donorModels.read(models.controlPlanes(), host, donor))
@@ -300,7 +300,7 @@ final class Admission {
                     .map(Node::kernel)
                     .collect(Collectors.toSet()),
                 endpoint,
-                node.map(as -> BalancerNames.lines(as.model(), state))
+                node.map(as -> BalancerNames.lines(as.model(), spec, state))
                     .flatMap(lines -> BalancerNames.byAddress(endpoint, lines))
                     .orElse(endpoint),
                 state.api().coordinator(),

@@ -10,8 +10,12 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
 import io.kubegraft.plan.etcd.EtcdSoundness;
+import io.kubegraft.plan.host.Addresses;
+import io.kubegraft.plan.node.LocalProxy;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.role.ServerAddresses;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
@@ -56,9 +60,11 @@ public final class EndpointChange {
   private final ClusterState state;
   private final String endpoint;
   private final String url;
+  private final boolean local;
   private final StepList steps = new StepList();
 
-  private EndpointChange(ClusterSpec spec, Found found, String endpoint) {
+  private EndpointChange(ClusterSpec spec, Found found, String endpoint, boolean local) {
+    this.local = local;
     this.spec = spec;
     this.found = found;
     this.state = found.state();
@@ -69,16 +75,27 @@ public final class EndpointChange {
   /// @param derived certificates of API servers, cluster-info, and files of the inventory's nodes
   /// @param kubeProxy URL by which kube-proxy asks for the API on every node, where it runs
   /// @param silent why the API does not answer at the new address, by the host that asked
+  /// @param own hosts that already mean themselves by the name of the new address
+  /// @param images that each worker has, by inventory name, where a local proxy needs one
   public record Found(
-      ClusterState state, Derived derived, Optional<String> kubeProxy, Map<String, String> silent) {
+      ClusterState state,
+      Derived derived,
+      Optional<String> kubeProxy,
+      Map<String, String> silent,
+      Set<String> own,
+      Map<String, List<String>> images) {
     public Found {
       silent = Map.copyOf(silent);
+      own = Set.copyOf(own);
+      images = Map.copyOf(images);
     }
   }
 
   /// @param endpoint host:port
-  public static Plan plan(ClusterSpec spec, Found found, String endpoint) {
-    return new EndpointChange(spec, found, endpoint).plan();
+  /// @param local whether its name is to mean each host itself, where a local proxy leads to all
+  ///   API servers; else it leads to them by itself
+  public static Plan plan(ClusterSpec spec, Found found, String endpoint, boolean local) {
+    return new EndpointChange(spec, found, endpoint, local).plan();
   }
 
   private Plan plan() {
@@ -87,6 +104,9 @@ public final class EndpointChange {
       return new Plan(List.of(), refusals, List.of(), List.of(), new TreeSet<>());
     }
     List<Step> certified = certificates();
+    if (local) {
+      certified = Stream.concat(certified.stream(), ownNames(certified).stream()).toList();
+    }
     List<Step> led = new ArrayList<>(certified);
     clusterInfo(certified).ifPresent(led::add);
     led.addAll(kubeconfigs(certified));
@@ -101,7 +121,7 @@ public final class EndpointChange {
     api.always().ifPresent(refusals::add);
     refusals.addAll(api.beforeGrowing());
     new EtcdSoundness(spec, state, List.of()).always().ifPresent(refusals::add);
-    ofOneNode().or(this::unanswered).ifPresent(refusals::add);
+    ofOneNode().or(local ? this::notLocal : this::unanswered).ifPresent(refusals::add);
     return refusals;
   }
 
@@ -123,6 +143,126 @@ public final class EndpointChange {
                         + " api.example.org:6443")));
   }
 
+  /// On a control plane its own API server answers.
+  private Optional<Refusal> notLocal() {
+    String host = HostPort.host(endpoint);
+    Set<String> ports =
+        state.api().servers().stream()
+            .map(server -> String.valueOf(server.port()))
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (ports.equals(Set.of(HostPort.port(endpoint)))
+        && !Addresses.isAddress(host)
+        && !THIS_HOST.contains(host)) {
+      return unprepared();
+    }
+    return Optional.of(
+        new Refusal(
+            Code.ENDPOINT,
+            endpoint
+                + " can't be the address of local proxies: it must be a name of its own, and the port"
+                + " of the API servers",
+            Next.kubegraft(
+                "endpoint k8s-api.local:" + String.join(",", ports) + " --local-proxy")));
+  }
+
+  /// kube-proxy asks by the name on every node, also on one that can't be given it.
+  private Optional<Refusal> unprepared() {
+    Set<String> seen =
+        found.derived().hosts().entrySet().stream()
+            .filter(host -> host.getValue() instanceof OnHost.Files)
+            .map(host -> found.derived().nodeName(host.getKey()))
+            .collect(Collectors.toSet());
+    List<String> others =
+        state.nodes().stream()
+            .map(Node::name)
+            .filter(node -> !seen.contains(node))
+            .sorted()
+            .toList();
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.ENDPOINT,
+                Many.names(others)
+                    + (others.size() == 1 ? " is" : " are")
+                    + " not in the inventory, or can't be read: kube-proxy there would not find the"
+                    + " API by a name that is only in /etc/hosts",
+                Next.edit("the inventory", "list every node of the cluster")
+                    .then(Next.kubegraft("status").as("shows which nodes there are"))));
+  }
+
+  /// Workers get their proxy first.
+  private List<Step> ownNames(List<Step> after) {
+    List<String> servers = ServerAddresses.live(spec, state);
+    String port = HostPort.port(endpoint);
+    List<Step> all = new ArrayList<>();
+    new TreeMap<>(found.derived().hosts())
+        .forEach((host, seen) -> {
+          if (seen instanceof OnHost.Files files && !found.own().contains(host)) {
+            boolean proxied =
+                !files.upstreams().isEmpty()
+                    || spec.host(host)
+                        .flatMap(it -> state.node(it.nodeName()))
+                        .filter(Node::controlPlane)
+                        .isPresent();
+            List<Step> before = proxied ? after : List.of(proxy(host, servers, port, after));
+            all.add(
+                steps.add(
+                    host,
+                    new Action.OwnName(List.of(HostPort.host(endpoint)), port),
+                    "the same name then works on every host",
+                    before));
+          }
+        });
+    return all;
+  }
+
+  /// With the image of another worker, where it has none.
+  private Step proxy(String host, List<String> servers, String port, List<Step> after) {
+    Optional<String> own = LocalProxy.found(found.images().getOrDefault(host, List.of()));
+    Optional<String> lender =
+        own.isPresent()
+            ? Optional.empty()
+            : new TreeMap<>(found.images())
+                .entrySet().stream()
+                    .filter(other -> LocalProxy.found(other.getValue()).isPresent())
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+    String image =
+        own.orElseGet(() ->
+            LocalProxy.image(
+                lender
+                    .map(other -> found.images().getOrDefault(other, List.of()))
+                    .orElse(List.of())));
+    List<Step> before =
+        lender
+            .map(other ->
+                List.of(
+                    steps.add(
+                        host,
+                        new Action.LoadImages(
+                            other,
+                            "linux/" + architecture(host),
+                            List.of(image),
+                            List.of(),
+                            List.of()),
+                        "its local proxy runs it; no registry is needed",
+                        after)))
+            .orElse(after);
+    return steps.add(
+        host,
+        new Action.AddLocalProxy(servers, port, image),
+        "it finds the API whichever control plane is up",
+        before);
+  }
+
+  private String architecture(String host) {
+    return spec.host(host)
+        .flatMap(it -> state.node(it.nodeName()))
+        .map(Node::architecture)
+        .orElse("amd64");
+  }
+
   private Optional<Refusal> unanswered() {
     if (found.silent().isEmpty()) {
       return Optional.empty();
@@ -139,7 +279,11 @@ public final class EndpointChange {
                 + first
                 + (others.isEmpty() ? "" : " (also not from " + Many.names(others) + ")")
                 + ": "
-                + silent.get(first),
+                + silent.get(first)
+                + (isHairpin()
+                    ? "\nIt answers from the workers. Many load balancers lead no host back to itself"
+                        + " (hairpin): turn that on, or use --local-proxy"
+                    : ""),
             Next.words(
                     "let "
                         + HostPort.host(endpoint)
@@ -151,6 +295,17 @@ public final class EndpointChange {
                 .then(
                     Next.on(first, "getent hosts " + HostPort.host(endpoint))
                         .as("shows where it leads"))));
+  }
+
+  private boolean isHairpin() {
+    Set<String> planes =
+        Newcomers.liveControlPlanes(spec, state).stream()
+            .map(HostSpec::name)
+            .collect(Collectors.toSet());
+    return planes.containsAll(found.silent().keySet())
+        && found.derived().hosts().entrySet().stream()
+            .anyMatch(
+                host -> !planes.contains(host.getKey()) && host.getValue() instanceof OnHost.Files);
   }
 
   /// One after the other, and the coordinator's last: the cluster is seen through it.
@@ -324,7 +479,9 @@ public final class EndpointChange {
 
   private SortedSet<String> opens() {
     TreeSet<String> opens =
-        steps.all().stream().map(Step::host).collect(Collectors.toCollection(TreeSet::new));
+        steps.all().stream()
+            .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
+            .collect(Collectors.toCollection(TreeSet::new));
     if (!opens.isEmpty()) {
       opens.add(state.api().coordinator());
     }

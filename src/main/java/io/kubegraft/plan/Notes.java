@@ -124,11 +124,18 @@ final class Notes {
             + " has no role in the inventory ("
             + hosts.getFirst().origin()
             + "): it is ignored; "
-            + hosts.getFirst().mistyped().orElse("add it to kube_node to make it a worker")
+            + hosts.getFirst().roleAdvice().orElse("add it to kube_node to make it a worker")
         : hosts.size()
             + " hosts have no role in the inventory ("
             + hosts.getFirst().origin()
-            + " and others): they are ignored; add them to kube_node to make them workers: "
+            + " and others): they are ignored; "
+            + hosts
+                .getFirst()
+                .roleAdvice()
+                .filter(advice ->
+                    hosts.stream().allMatch(host -> host.roleAdvice().equals(Optional.of(advice))))
+                .orElse("add them to kube_node to make them workers")
+            + ": "
             + Many.names(hosts.stream().map(HostSpec::name).sorted().toList());
   }
 

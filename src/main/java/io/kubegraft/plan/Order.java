@@ -3,6 +3,7 @@ package io.kubegraft.plan;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiServers;
 import io.kubegraft.plan.controlplane.BalancerHook;
 import io.kubegraft.plan.controlplane.ControlPlaneSteps;
@@ -43,7 +44,8 @@ import java.util.stream.Stream;
 ///    for. Workers join meanwhile.
 /// 5. The workers' proxies learn of the new API servers ({@link Proxies}), so that their clients
 ///    have somewhere to go when
-/// 6. the API servers that were there before are restarted, one after the other ({@link
+/// 6. what stands before the API on the control planes themselves follows ({@link ApiFronts}), and
+///    the API servers that were there before are restarted, one after the other ({@link
 ///    ApiServers}).
 /// 7. Newcomers are proven. A control plane keeps its taint until then: to a later run it says that
 ///    what follows from it may not be finished. A worker waits for none of 2 to 6.
@@ -56,6 +58,7 @@ final class Order {
   private final List<Graft> grafts;
   private final List<Graft> controlPlanes;
   private final List<Graft> workers;
+  private final ApiFronts fronts;
 
   private final StepList steps = new StepList();
   private final Map<String, Step> prepared = new HashMap<>();
@@ -85,6 +88,7 @@ final class Order {
             .sorted(Comparator.comparing((Graft graft) -> !isWaitedFor(graft)))
             .toList();
     this.workers = grafts.stream().filter(Graft::becomesWorker).toList();
+    this.fronts = ApiFronts.of(spec, state, models);
   }
 
   /// A begun graft's API server that is not ready: until it is nobody else's join may begin.
@@ -113,18 +117,20 @@ final class Order {
     Optional<Step> lastJoin = joinControlPlanes(configured, stacked);
     workers.forEach(this::joinWorker);
     List<Step> proxies = proxies(lastJoin);
+    List<Step> fronted =
+        lastJoin.map(join -> fronts.add(steps, controlPlanes, join)).orElse(List.of());
     List<Step> repaired = repairs.add(steps);
     List<Step> settled =
         Stream.concat(
                 settled(lastJoin.map(List::of).orElse(configured), proxies).stream(),
-                repaired.stream())
+                Stream.concat(repaired.stream(), fronted.stream()))
             .toList();
     Optional<Step> lastServer = servers.add(steps, etcdUrls, settled);
     workers.forEach(graft -> verify(graft, List.of(finished(graft))));
     List<Step> followed =
         Stream.concat(
                 lastServer.map(List::of).orElse(proxies).stream(),
-                lastJoin.flatMap(this::outdated).stream())
+                Stream.concat(lastJoin.flatMap(this::outdated).stream(), fronted.stream()))
             .toList();
     controlPlanes.forEach(graft ->
         verify(graft, Stream.concat(Stream.of(finished(graft)), followed.stream()).toList()));
@@ -152,7 +158,8 @@ final class Order {
         .node()
         .ifPresent(node -> {
           NodeSteps own = NodeSteps.of(graft, node, spec, state);
-          Step copied = own.files(steps, own.packages(steps, prepare).orElse(prepare));
+          Map<String, String> more = graft.becomesControlPlane() ? fronts.packages() : Map.of();
+          Step copied = own.files(steps, own.packages(steps, more, prepare).orElse(prepare));
           Step runtime = own.runtime(steps, copied);
           files.put(graft.name(), copied);
           runtimes.put(graft.name(), runtime);
@@ -227,7 +234,8 @@ final class Order {
   private List<Step> proxies(Optional<Step> lastJoin) {
     Map<String, Step> newWorkers = new TreeMap<>();
     workers.stream()
-        .filter(graft -> NodeSteps.of(graft, graft.node().orElseThrow(), spec, state).hasNginx())
+        .filter(
+            graft -> NodeSteps.of(graft, graft.node().orElseThrow(), spec, state).hasLocalProxy())
         .forEach(graft -> newWorkers.put(graft.name(), kubelet(graft)));
     return lastJoin
         .map(join ->

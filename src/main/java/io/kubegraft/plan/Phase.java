@@ -6,7 +6,10 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,9 +31,13 @@ public enum Phase {
   WORKERS("Workers", true),
   SERVICES("Services", true),
   PROXIES("Local proxies", true),
+  SHARED_ADDRESS("Load balancing of the API", false),
   API_SERVERS("Existing API servers", false),
   ENDPOINT("The API's new address", true),
   FINISH("Finish and check", true),
+  RELEASE("Programs and images of", true),
+  CONTROL_PLANE_UPGRADE("Control planes to", false),
+  NODE_UPGRADE("Kubelets to", true),
   CORDON("Cordon", true),
   DRAIN("Drain", true),
   STAYING_API_SERVERS("API servers that stay", false),
@@ -66,15 +73,71 @@ public enum Phase {
     return sideBySide;
   }
 
+  /// Whether its hosts take turns all the same: each gets all of its steps before the next one.
+  public boolean inTurn() {
+    return this == NODE_UPGRADE;
+  }
+
   /// The steps of each part that has any, in the order of the plan.
   ///
   /// Some kinds of steps are there when hosts are added and when they are removed, in other places:
   /// a plan that does both tells the one whole before the other.
-  public static Map<Phase, List<Step>> parts(Plan plan) {
+  public static Map<Part, List<Step>> parts(Plan plan) {
+    Map<Part, List<Step>> parts = new LinkedHashMap<>();
+    if (plan.steps().stream().anyMatch(step -> step.action() instanceof UpgradeAction)) {
+      // What names no version belongs to the step that follows.
+      Deque<Part> each = new ArrayDeque<>();
+      String version = "";
+      for (Step step : plan.steps().reversed()) {
+        version = step.action() instanceof UpgradeAction upgrade ? upgrade.version() : version;
+        each.push(isLeftover(step) ? new Part(FINISH, "") : new Part(of(step), version));
+      }
+      for (Step step : plan.steps()) {
+        parts.computeIfAbsent(each.pop(), _ -> new ArrayList<>()).add(step);
+      }
+    } else {
+      phases(plan).forEach((phase, steps) -> parts.put(new Part(phase, ""), steps));
+    }
+    return parts;
+  }
+
+  /// Of an upgrade that was cut off before.
+  private static boolean isLeftover(Step step) {
+    return step.action() instanceof UpgradeAction.Uncordon && step.after().isEmpty();
+  }
+
+  /// Of an upgrade.
+  private static Phase of(Step step) {
+    return switch (step.action()) {
+      case UpgradeAction upgrade -> ofUpgrade(upgrade);
+      case EtcdAction.Snapshot _ -> CONTROL_PLANE_UPGRADE;
+      case Action _ -> RELEASE;
+    };
+  }
+
+  private static Phase ofUpgrade(UpgradeAction action) {
+    return switch (action) {
+      case UpgradeAction.SendRelease _, UpgradeAction.CopyRelease _ -> RELEASE;
+      case UpgradeAction.ControlPlane _ -> CONTROL_PLANE_UPGRADE;
+      case UpgradeAction.Cordon _,
+          UpgradeAction.Drain _,
+          UpgradeAction.Kubelet _,
+          UpgradeAction.Uncordon _,
+          UpgradeAction.Check _ ->
+          NODE_UPGRADE;
+    };
+  }
+
+  private static Map<Phase, List<Step>> phases(Plan plan) {
     Set<String> controlPlanes =
         plan.steps().stream()
             .filter(step -> step.action() instanceof ControlPlaneAction.JoinControlPlane)
             .map(Step::host)
+            .collect(Collectors.toSet());
+    Set<String> fronts =
+        plan.steps().stream()
+            .filter(step -> step.action() instanceof ControlPlaneAction.ShareAddress)
+            .flatMap(step -> step.action().others().stream())
             .collect(Collectors.toSet());
     boolean removalFirst = plan.steps().stream().flatMap(Phase::removes).findFirst().orElse(false);
     boolean removes = removalFirst;
@@ -91,7 +154,10 @@ public enum Phase {
                   ? ofRemoval(step.action())
                   : moves
                       ? ofEndpoint(step.action())
-                      : of(step.action(), controlPlanes.contains(step.host())),
+                      : fronts.contains(step.host())
+                              && step.action() instanceof ControlPlaneAction.HaproxyServers
+                          ? SHARED_ADDRESS
+                          : of(step.action(), controlPlanes.contains(step.host())),
               _ -> new ArrayList<>())
           .add(step);
     }
@@ -117,7 +183,12 @@ public enum Phase {
   private static Phase ofRemoval(Action action) {
     return switch (action) {
       case RemovalAction.Cordon _ -> CORDON;
-      case RemovalAction.Drain _, RemovalAction.ForgetNode _, ControlPlaneAction.Balancer _ ->
+      case RemovalAction.Drain _,
+          RemovalAction.ForgetNode _,
+          RemovalAction.LeaveAddress _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.KeepalivedPeers _,
+          ControlPlaneAction.Balancer _ ->
           DRAIN;
       case RemovalAction.StopControlPlane _,
           RemovalAction.RemoveMember _,
@@ -154,12 +225,19 @@ public enum Phase {
           ControlPlaneAction.JoinControlPlane _,
           ControlPlaneAction.Balancer _ ->
           CONTROL_PLANES;
-      case Action.FollowSiblings _ -> ofNewControlPlane ? CONTROL_PLANES : WORKERS;
+      case Action.AddLocalProxy _ -> ENDPOINT;
+      case Action.OwnName _, Action.FollowSiblings _ ->
+          ofNewControlPlane ? CONTROL_PLANES : WORKERS;
       case Action.Join _ -> WORKERS;
       case Action.EnableService _ -> SERVICES;
       case ControlPlaneAction.MarkOutdated mark -> mark.outdated() ? PROXIES : FINISH;
       case ControlPlaneAction.FollowEndpoint _, ControlPlaneAction.KubeProxy _ -> ENDPOINT;
-      case ControlPlaneAction.UpdateProxy _, ControlPlaneAction.Kubeconfigs _ -> PROXIES;
+      case ControlPlaneAction.UpdateProxy _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.Kubeconfigs _ ->
+          PROXIES;
+      case ControlPlaneAction.KeepalivedPeers _, ControlPlaneAction.ShareAddress _ ->
+          SHARED_ADDRESS;
       case ControlPlaneAction.UpdateApiServer _, ControlPlaneAction.NameApiServer _ -> API_SERVERS;
       case RecoveryAction.StandAside _,
           RecoveryAction.CopyData _,
@@ -169,6 +247,7 @@ public enum Phase {
       case RecoveryAction.Follow _ -> API_SERVERS;
       case Action.Finish _, Action.RequestServing _, Action.VerifyNode _ -> FINISH;
       case RemovalAction _ -> ofRemoval(action);
+      case UpgradeAction upgrade -> ofUpgrade(upgrade);
     };
   }
 }

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.BalancerHook;
 import io.kubegraft.plan.controlplane.ComponentDifferences;
@@ -13,6 +14,7 @@ import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.EtcdLane;
 import io.kubegraft.plan.etcd.EtcdPath;
 import io.kubegraft.plan.etcd.EtcdSoundness;
+import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.CopyWays;
 import io.kubegraft.plan.node.NodeSteps;
@@ -107,16 +109,29 @@ public final class Planner {
         graft
             .node()
             .ifPresent(node -> notes.addAll(NodeSteps.of(graft, node, spec, state).notes())));
-    new BalancerHook(spec, state)
-        .byHand(
-            true,
-            grafts.stream()
-                .filter(Graft::becomesControlPlane)
-                .map(graft -> graft.host().nodeName())
-                .sorted()
-                .toList())
-        .ifPresent(notes::add);
-    OtherPods.note(grafts, state).ifPresent(notes::add);
+    ApiFronts fronts = ApiFronts.of(spec, state, models);
+    if (grafts.stream().anyMatch(Graft::becomesControlPlane)) {
+      Optional<Refusal> unsafe = fronts.unseen().or(fronts::split);
+      if (unsafe.isPresent()) {
+        return new Plan(List.of(), unsafe.stream().toList(), leftOut, notes, new TreeSet<>());
+      }
+      fronts.unknownServers().ifPresent(notes::add);
+    }
+    boolean local =
+        models.nodes().values().stream()
+            .anyMatch(model -> !BalancerNames.own(model, state).isEmpty());
+    if (!fronts.haveEndpoint() && !local) {
+      new BalancerHook(spec, state)
+          .byHand(
+              true,
+              grafts.stream()
+                  .filter(Graft::becomesControlPlane)
+                  .map(graft -> graft.host().nodeName())
+                  .sorted()
+                  .toList())
+          .ifPresent(notes::add);
+    }
+    OtherPods.note(grafts, state, fronts.parts()).ifPresent(notes::add);
     Order.Ordered ordered = new Order(spec, state, models, scope, repairs, grafts).order();
     leftOut.addAll(ordered.leftOut());
     return new Plan(ordered.steps(), List.of(), leftOut, notes, opens(ordered.steps()));

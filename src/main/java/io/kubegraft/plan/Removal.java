@@ -6,6 +6,7 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.BalancerHook;
 import io.kubegraft.plan.controlplane.LeavingServers;
@@ -101,14 +102,18 @@ public final class Removal {
     LeavingPath path = members.path();
     VoterCount count = new VoterCount(beforeAndAfter, leavers, path);
     quorum(path).or(() -> count.refusal(leftOut)).ifPresent(refusals::add);
+    ApiFronts fronts = ApiFronts.of(beforeAndAfter);
+    if (!fronts.haveEndpoint()) {
+      going.forEach(leaver -> addressLost(leaver).ifPresent(refusals::add));
+    }
     servers
         .obstacle()
         .ifPresent(it -> refusals.add(new Refusal(Code.REMOVAL, it.what(), it.next())));
     if (!refusals.isEmpty()) {
       return refused(refusals, leftOut);
     }
-    List<Step> steps = steps(going, members, servers);
-    return new Plan(steps, List.of(), leftOut, notes(going, servers, count), opens(steps));
+    List<Step> steps = steps(going, members, servers, fronts);
+    return new Plan(steps, List.of(), leftOut, notes(going, servers, count, fronts), opens(steps));
   }
 
   private static Plan refused(List<Refusal> refusals, List<LeftOut> leftOut) {
@@ -240,9 +245,10 @@ public final class Removal {
   }
 
   private List<Step> steps(
-      List<RemovedHost> going, LeavingMembers members, LeavingServers servers) {
+      List<RemovedHost> going, LeavingMembers members, LeavingServers servers, ApiFronts fronts) {
     StepList steps = new StepList();
     Map<String, Step> emptied = new HashMap<>(nodes.empty(steps, going));
+    fronts.leave(steps, going, emptied, leavers.offline());
     if (!leavers.offline()) {
       announce(steps, going, emptied);
     }
@@ -309,7 +315,8 @@ public final class Removal {
     return spec.withJumps(opens);
   }
 
-  private List<Note> notes(List<RemovedHost> going, LeavingServers servers, VoterCount count) {
+  private List<Note> notes(
+      List<RemovedHost> going, LeavingServers servers, VoterCount count, ApiFronts fronts) {
     List<Note> notes = new ArrayList<>();
     if (leavers.offline() && !going.isEmpty()) {
       notes.add(power(going));
@@ -318,7 +325,7 @@ public final class Removal {
     notes.addAll(nodes.notes(going));
     if (going.stream().anyMatch(RemovedHost::isKnownElsewhere)) {
       notes.addAll(servers.notes());
-      if (!leadsToNodes()) {
+      if (!leadsToNodes() && !fronts.haveEndpoint()) {
         new BalancerHook(spec, state)
             .byHand(
                 false,
@@ -329,7 +336,6 @@ public final class Removal {
                     .toList())
             .ifPresent(notes::add);
       }
-      going.forEach(leaver -> virtualAddress(leaver).ifPresent(notes::add));
     }
     List<String> listed =
         going.stream()
@@ -373,36 +379,48 @@ public final class Removal {
                     + " would register the node again"));
   }
 
-  /// Whether the endpoint's name is known to lead to nodes, and to nothing in front of them.
+  /// Whether the endpoint's name is known to lead to nodes, or to the host that asks, and to
+  /// nothing in front of them.
   private boolean leadsToNodes() {
     return !references.endpoint().isEmpty()
         && references.endpoint().stream()
             .allMatch(address ->
-                state.nodes().stream().anyMatch(node -> node.addresses().contains(address)));
+                address.startsWith("127.")
+                    || address.equals("::1")
+                    || state.nodes().stream().anyMatch(node -> node.addresses().contains(address)));
   }
 
-  /// Where the cluster's endpoint is an address that this host has now.
-  private Optional<Note> virtualAddress(RemovedHost leaver) {
+  /// Where the cluster's endpoint is an address that this host has now, and nobody else is seen
+  /// that could take it. Of a DaemonSet of kube-vip no host shows a sign.
+  private Optional<Refusal> addressLost(RemovedHost leaver) {
+    boolean follows =
+        state.daemonSets().stream().anyMatch(set -> set.fullName().contains("kube-vip"));
     return Endpoint.balancer(state)
         .map(HostPort::host)
         .filter(address ->
             leaver.isControlPlane()
+                && !follows
                 && state
                     .facts(leaver.host())
                     .filter(facts -> facts.addresses().contains(address))
                     .isPresent())
         .map(address ->
-            new Note(
+            new Refusal(
+                Code.VIRTUAL_ADDRESS,
                 leaver.host()
-                    + " has the virtual address "
+                    + " has the API's address "
                     + address
-                    + " now: make sure that kube-vip or keepalived can move it to another control"
-                    + " plane ("
-                    + state.api().servers().stream()
-                        .map(ApiServer::node)
-                        .filter(node -> !node.equals(leaver.nodeName()))
-                        .sorted()
-                        .collect(Collectors.joining(", "))
-                    + ")"));
+                    + ", and no other control plane has keepalived or kube-vip to take it over",
+                Next.words(
+                        "move "
+                            + address
+                            + " to another control plane ("
+                            + state.api().servers().stream()
+                                .map(ApiServer::node)
+                                .filter(node -> !node.equals(leaver.nodeName()))
+                                .sorted()
+                                .collect(Collectors.joining(", "))
+                            + "), or set keepalived up there")
+                    .thenApply()));
   }
 }

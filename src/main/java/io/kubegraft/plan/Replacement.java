@@ -6,6 +6,7 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.plan.controlplane.EtcdEndpoints;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Newcomers;
@@ -64,7 +65,15 @@ public final class Replacement {
         .anyMatch(leaver ->
             comesBack()
                 || leaver.node().filter(node -> !node.ready().isHealthy()).isPresent()
+                || leaver.node().filter(node -> isServerDown(node, state)).isPresent()
                 || leaver.member().filter(member -> !member.health().isHealthy()).isPresent());
+  }
+
+  /// It is broken, or a run that was cut off has stopped it: its node stays Ready for a while.
+  private static boolean isServerDown(Node node, ClusterState state) {
+    return state.api().servers().stream()
+        .filter(server -> server.node().equals(node.name()))
+        .anyMatch(server -> !server.ready().isHealthy() && !EtcdEndpoints.isBlind(server, state));
   }
 
   /// The inventory for removing the old host: one that comes back is no line to be deleted.

@@ -214,6 +214,17 @@ public enum Code {
       "A kubelet must not be newer than an API server, and at most three minor versions "
           + "older (two before 1.28). Control planes must be within one minor version of each "
           + "other."),
+  UPGRADE_REFUSED(
+      Group.CLUSTER,
+      "The cluster can't be upgraded as it is",
+      "An upgrade needs every control plane, releases for each minor version on the way, and no "
+          + "change that is not finished. `kubegraft fetch` downloads releases."),
+  REMOVED_API(
+      Group.CLUSTER,
+      "Clients may still use an API that the upgrade removes",
+      "Each API server tells which deprecated APIs were asked for since it started (the metric "
+          + "`apiserver_requested_deprecated_apis`), but not by whom: it may be Kubernetes' own garbage "
+          + "collector. Update the clients, then continue with `--accept-removed-api GROUP/VERSION`."),
   NOT_SUPPORTED(
       Group.CLUSTER,
       "kubegraft does not support this yet",
@@ -344,6 +355,11 @@ public enum Code {
       "The inventory variable kubegraft_balancer_hook names a command that tells your load balancer "
           + "of API servers that come and go: `COMMAND in|out NODE ADDRESS:PORT`. It is run on the "
           + "machine with kubegraft. Its output is shown."),
+  VIRTUAL_ADDRESS(
+      Group.STEPS,
+      "The API's virtual address can't be shared or given up",
+      "keepalived or kube-vip moves it between control planes. Two hosts must never have it, and the "
+          + "API must answer there when one leaves. The step took back what it had changed."),
   COPY_FAILED(
       Group.STEPS,
       "A file was not copied correctly",
@@ -364,6 +380,22 @@ public enum Code {
       "Another program uses the host's package manager",
       "A new machine installs updates in its first minutes. kubegraft waits 20 minutes for that. "
           + "When the other program is done, `kubegraft apply -i inventory.ini` continues."),
+  UPGRADE(
+      Group.STEPS,
+      "A program of the new version did not start",
+      "The old one runs again: kubeadm puts the old static pods back, and kubegraft the old "
+          + "kubelet. The message shows the log of the new one. The same command continues where "
+          + "it stopped."),
+  UPGRADE_WORKLOADS(
+      Group.STEPS,
+      "A workload has fewer ready pods than before a drain",
+      "An upgrade touches no further node then: the next drain could take the last ones. The same "
+          + "command waits again, and then continues."),
+  UPGRADE_CHECK(
+      Group.STEPS,
+      "Your own check failed during an upgrade",
+      "The command of `--check` ended with another exit status than 0. No further node is touched. "
+          + "The same command runs the check again, and then continues where it stopped."),
   IMAGES(
       Group.STEPS,
       "Images are missing on the host",
@@ -456,7 +488,23 @@ public enum Code {
       "Either pods would be lost (no controller creates them again, or they have data in emptyDir"
           + " volumes): kubegraft asks for the same options as `kubectl drain`. Or pods did not go"
           + " in time, usually because a PodDisruptionBudget allows no eviction. The node stays"
-          + " cordoned; `kubectl uncordon NODE` undoes that."),
+          + " cordoned; `kubectl uncordon NODE` undoes that. An upgrade uncordons it by itself."),
+  RELEASE_SITE(
+      Group.RELEASES,
+      "A release of Kubernetes can't be fetched",
+      "The site does not answer, has no such version, or lacks a file. The message shows the exact"
+          + " address. `--from` names a mirror of https://dl.k8s.io; HTTPS_PROXY, HTTP_PROXY and"
+          + " NO_PROXY are respected. For a mirror whose certificate a CA of your own has signed,"
+          + " add that CA to this machine's, or name its file in SSL_CERT_FILE."),
+  RELEASE_CHECKSUM(
+      Group.RELEASES,
+      "A fetched file is not what was published",
+      "Its checksum differs from the one that the site publishes beside it, so the file was"
+          + " deleted. A mirror or a proxy may have an old or incomplete copy."),
+  RELEASE_FOLDER(
+      Group.RELEASES,
+      "Fetched files can't be saved",
+      "The folder that `--into` names can't be written to, or its disk has too little free space."),
   DEFECT(
       Group.ELSE,
       "A bug in kubegraft",
@@ -480,6 +528,7 @@ public enum Code {
     JOINING("New hosts"),
     BEFORE("Before a run"),
     STEPS("Steps"),
+    RELEASES("Releases of Kubernetes"),
     ELSE("Other");
 
     private final String title;

@@ -25,7 +25,7 @@ public record Operator(
 
   private static final Operator UNKNOWN =
       new Operator(Map.of(), Optional.empty(), "", Optional.empty());
-  private static final Pattern LIMITED = Pattern.compile("(?:plan|apply)\\b.*");
+  private static final Pattern LIMITED = Pattern.compile("(?:plan|apply|upgrade)\\b.*");
   private static final String KUBECONFIG = "--kubeconfig /etc/kubernetes/admin.conf";
 
   /// What in a line means that a shell must read it.

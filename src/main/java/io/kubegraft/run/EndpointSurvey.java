@@ -7,12 +7,15 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
 import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.host.ImageProbe;
+import io.kubegraft.observe.host.NameProbe;
 import io.kubegraft.plan.EndpointChange;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.remote.Fleet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -22,8 +25,14 @@ public final class EndpointSurvey {
   private EndpointSurvey() {}
 
   /// @param endpoint host:port
+  /// @param local whether its name is to mean each host itself
   public static EndpointChange.Found look(
-      Fleet fleet, LiveCluster cluster, ClusterSpec spec, String endpoint, int forks) {
+      Fleet fleet,
+      LiveCluster cluster,
+      ClusterSpec spec,
+      String endpoint,
+      boolean local,
+      int forks) {
     ClusterState state = cluster.read();
     List<String> nodes =
         spec.hosts().stream()
@@ -35,7 +44,11 @@ public final class EndpointSurvey {
     int port = Integer.parseInt(HostPort.port(endpoint));
     fleet
         .each(
-            nodes.stream().filter(host -> files.get(host) instanceof Derived.OnHost.Files).toList(),
+            local
+                ? List.of()
+                : nodes.stream()
+                    .filter(host -> files.get(host) instanceof Derived.OnHost.Files)
+                    .toList(),
             forks,
             host -> cluster.readyAt(host, HostPort.host(endpoint), port))
         .forEach((name, outcome) -> {
@@ -49,10 +62,40 @@ public final class EndpointSurvey {
                 silent.put(name, problem.problem().what());
           }
         });
+    Set<String> own = new TreeSet<>();
+    if (local) {
+      fleet
+          .each(nodes, forks, host -> NameProbe.addresses(host, HostPort.host(endpoint)))
+          .forEach((name, outcome) -> {
+            if (outcome instanceof Fleet.Outcome.Done<List<String>>(List<String> found)
+                && !found.isEmpty()
+                && found.stream().allMatch(it -> it.startsWith("127.") || it.equals("::1"))) {
+              own.add(name);
+            }
+          });
+    }
+    List<String> without =
+        local
+            ? nodes.stream()
+                .filter(host ->
+                    files.get(host) instanceof Derived.OnHost.Files found
+                        && found.upstreams().isEmpty())
+                .toList()
+            : List.of();
+    Map<String, List<String>> images = new TreeMap<>();
+    fleet
+        .each(without, forks, ImageProbe::images)
+        .forEach((name, outcome) -> {
+          if (outcome instanceof Fleet.Outcome.Done<List<String>>(List<String> found)) {
+            images.put(name, found);
+          }
+        });
     return new EndpointChange.Found(
         state,
         DerivedReader.read(cluster, state, files, spec.nodeNames()),
         cluster.api().configMaps().kubeProxyServer(),
-        silent);
+        silent,
+        own,
+        images);
   }
 }

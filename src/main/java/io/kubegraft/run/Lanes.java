@@ -6,6 +6,7 @@ import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -147,10 +148,14 @@ public final class Lanes {
     static Lane of(Step step) {
       return switch (step.action()) {
         case Action.Join _ -> JOINS;
-        case Action.CopyNodeFiles _, Action.LoadImages _ -> COPIES;
+        case Action.CopyNodeFiles _,
+            Action.LoadImages _,
+            UpgradeAction.SendRelease _,
+            UpgradeAction.CopyRelease _ ->
+            COPIES;
         case EtcdAction.CopyEtcd _ -> ETCD_COPIES;
-        case ControlPlaneAction.UpdateProxy _ -> PROXIES;
-        case RemovalAction.Drain _ -> DRAINS;
+        case ControlPlaneAction.UpdateProxy _, ControlPlaneAction.HaproxyServers _ -> PROXIES;
+        case RemovalAction.Drain _, UpgradeAction.Drain _ -> DRAINS;
         case ControlPlaneAction.UpdateApiServer _ -> ALONE_WITHOUT_JOINS;
         case ControlPlaneAction.JoinControlPlane _ -> ALONE;
         case Action _ -> step.disrupts() instanceof Disruption.None ? OPEN : ALONE;

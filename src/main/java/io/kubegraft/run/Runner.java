@@ -33,9 +33,10 @@ import java.util.function.Supplier;
 /// Carries a plan out: the list of steps as it stands, each as soon as the steps before it are
 /// done, at most `forks` at once.
 ///
-/// Promises: a step whose predecessor failed is never tried; one host's failure doesn't stop
-/// another host; an interrupted run starts no further step and lets those in hand come to their
-/// end. Every change of state is an event, and events come one at a time.
+/// Promises: a step whose predecessor failed is never tried, unless it only waited for its turn and
+/// the other host was set aside; one host's failure doesn't stop another host; an interrupted run
+/// starts no further step and lets those in hand come to their end. Every change of state is an
+/// event, and events come one at a time.
 public final class Runner {
   private static final System.Logger LOG = System.getLogger(Runner.class.getName());
   private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -170,7 +171,7 @@ public final class Runner {
               handle.step.id() + " waits for a step that is not there: " + id);
         }
         before.ended.await();
-        if (before.state != State.DONE) {
+        if (before.state != State.DONE && !goesOnAfter(handle.step, before)) {
           passOn(handle, before);
           return;
         }
@@ -202,8 +203,13 @@ public final class Runner {
     }
   }
 
+  private static boolean goesOnAfter(Step step, Handle before) {
+    return before.aside && step.action().takesTurn(step.host().equals(before.step.host()));
+  }
+
   /// A step after one that was not done isn't done either, for the same reason.
   private void passOn(Handle handle, Handle before) {
+    handle.aside = before.aside && handle.step.action().takesTurn(false);
     switch (before.state) {
       case FAILED -> leave(handle, State.HELD_UP, before.step.id() + " failed");
       case HELD_UP -> leave(handle, State.HELD_UP, before.because);
@@ -245,10 +251,12 @@ public final class Runner {
       ending = () -> skip(handle, INTERRUPTED);
     } catch (RuntimeException e) {
       boolean brokenOff = breaking;
-      Event failed = new Event.StepFailed(Instant.now(), step, problemOf(step, e), since(begin));
+      Event.StepFailed failed =
+          new Event.StepFailed(Instant.now(), step, problemOf(step, e), since(begin));
       ending =
           () -> {
             handle.because = INTERRUPTED;
+            handle.aside = !brokenOff && step.action().setsAside(failed.problem().code());
             handle.state = brokenOff ? State.SKIPPED : State.FAILED;
             emit(failed);
           };
@@ -377,6 +385,9 @@ public final class Runner {
     final CountDownLatch ended = new CountDownLatch(1);
     volatile State state = State.WAITING;
     volatile String because = "";
+
+    /// Whether it was not done only because its host was set aside.
+    volatile boolean aside;
 
     /// @param place in the plan
     Handle(Step step, int place) {

@@ -8,6 +8,7 @@ import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.HostState;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.OwnedPackage;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
@@ -19,6 +20,7 @@ import io.kubegraft.observe.host.EtcdProbe;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.observe.host.NameProbe;
+import io.kubegraft.observe.host.PackageProbe;
 import io.kubegraft.plan.HostsToRead;
 import io.kubegraft.plan.host.Needs;
 import io.kubegraft.plan.host.Storage;
@@ -94,8 +96,7 @@ public final class Survey {
     HostProbe.Ask asked =
         first.isEmpty()
             ? HostProbe.Ask.standard()
-            : HostProbe.Ask.standard()
-                .reaching(endpoints(fleet, state, Endpoint.forJoining(spec, state)));
+            : HostProbe.Ask.standard().reaching(endpoints(fleet, spec, state));
     if (!first.isEmpty()) {
       fleet
           .each(first, forks, host -> probe.look(host, asked))
@@ -126,9 +127,39 @@ public final class Survey {
               : HostsToRead.NONE;
     }
     Models models = gathered.models();
+    models = models.having(packages(fleet, forks, first, hosts, models.nodes().values()));
     again(
         fleet, forks, probe, first, hosts, asked, models.nodes().values(), models.etcd().values());
     return new Findings(with(state, hosts), models);
+  }
+
+  /// What newcomers can get of the packages that donors' programs are from.
+  private static Map<String, Set<String>> packages(
+      Fleet fleet,
+      int forks,
+      List<String> newcomers,
+      Map<String, HostState> hosts,
+      Collection<NodeModel> donors) {
+    Set<String> owned =
+        donors.stream()
+            .flatMap(donor -> donor.settings().owned().stream())
+            .map(OwnedPackage::nameAndVersion)
+            .collect(Collectors.toSet());
+    Map<String, Set<String>> available = new TreeMap<>();
+    if (!owned.isEmpty()) {
+      fleet
+          .each(
+              newcomers.stream().filter(name -> hosts.get(name) instanceof HostState.Seen).toList(),
+              forks,
+              host -> PackageProbe.available(host, owned))
+          .forEach((name, outcome) -> {
+            // Who doesn't say gets copies.
+            if (outcome instanceof Fleet.Outcome.Done<Set<String>>(Set<String> found)) {
+              available.put(name, found);
+            }
+          });
+    }
+    return available;
   }
 
   /// What hosts in service have told.
@@ -275,8 +306,10 @@ public final class Survey {
         .collect(Collectors.toMap(Map.Entry::getKey, trouble -> trouble.getValue().what()));
   }
 
-  /// The endpoint, and the same by the address that the coordinator's /etc/hosts has for its name.
-  private static List<String> endpoints(Fleet fleet, ClusterState state, String endpoint) {
+  /// The endpoint, and the same by the address that the coordinator's /etc/hosts has for its name;
+  /// by the coordinator's own, where each host means itself by that name.
+  private static List<String> endpoints(Fleet fleet, ClusterSpec spec, ClusterState state) {
+    String endpoint = Endpoint.forJoining(spec, state);
     if (!BalancerNames.isName(endpoint)) {
       return List.of(endpoint);
     }
@@ -286,7 +319,10 @@ public final class Survey {
             .read("/etc/hosts")
             .map(bytes -> new String(bytes, StandardCharsets.UTF_8).lines().toList())
             .orElse(List.of());
-    return Stream.concat(Stream.of(endpoint), BalancerNames.byAddress(endpoint, lines).stream())
+    return Stream.concat(
+            Stream.of(endpoint),
+            BalancerNames.byAddress(endpoint, lines).stream()
+                .map(found -> found.startsWith("127.") ? Endpoint.coordinator(spec, state) : found))
         .distinct()
         .toList();
   }

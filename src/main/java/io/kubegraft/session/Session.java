@@ -15,6 +15,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Planner;
 import io.kubegraft.plan.Removal;
 import io.kubegraft.plan.Replacement;
+import io.kubegraft.plan.Upgrade;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.ControlPlaneTaints;
 import io.kubegraft.plan.role.HostPort;
@@ -22,10 +23,14 @@ import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.release.Trials;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.EndpointSurvey;
 import io.kubegraft.run.Survey;
+import io.kubegraft.run.UpgradeSurvey;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -134,8 +139,7 @@ public final class Session implements AutoCloseable {
               said.map(spec -> names(spec, Role.CONTROL_PLANE))
                   .orElseGet(() -> LiveRoles.likely(inventory)),
               said.map(spec -> names(spec, Role.ETCD)).orElse(List.of()),
-              said.stream()
-                  .flatMap(spec -> spec.hosts().stream())
+              said.orElseGet(() -> unseen(inventory)).hosts().stream()
                   .filter(
                       host -> leaving.contains(host.name()) || leaving.contains(host.nodeName()))
                   .map(HostSpec::name)
@@ -144,7 +148,7 @@ public final class Session implements AutoCloseable {
           said.orElseGet(() -> ofLive(inventory, cluster)), scope, fleet, cluster, forks);
     } catch (OutageException e) {
       fleet.close();
-      throw new DownException(said.orElseGet(() -> ClusterSpec.of(inventory)), e.outage());
+      throw new DownException(said.orElseGet(() -> unseen(inventory)), e.outage());
     } catch (RuntimeException e) {
       fleet.close();
       throw e;
@@ -178,7 +182,11 @@ public final class Session implements AutoCloseable {
           "Note: groups mean what their hosts are in the cluster; "
               + String.join(", ", told.meanings()));
     }
-    return ClusterSpec.of(told.inventory());
+    return told.spec();
+  }
+
+  private static ClusterSpec unseen(Inventory inventory) {
+    return ClusterSpec.of(LiveRoles.unseen(inventory));
   }
 
   private static List<String> names(ClusterSpec spec, Role role) {
@@ -271,10 +279,19 @@ public final class Session implements AutoCloseable {
   /// The plan by which everybody is led to another address of the API.
   ///
   /// @param endpoint host:port
-  public Planned leadingTo(String endpoint) {
-    EndpointChange.Found found = EndpointSurvey.look(fleet, cluster, spec, endpoint, forks);
+  /// @param local whether its name is to mean each host itself
+  public Planned leadingTo(String endpoint, boolean local) {
+    EndpointChange.Found found = EndpointSurvey.look(fleet, cluster, spec, endpoint, local, forks);
     return new Planned(
-        EndpointChange.plan(spec, found, endpoint),
+        EndpointChange.plan(spec, found, endpoint, local),
+        new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
+  }
+
+  /// The plan by which the cluster gets another version of Kubernetes.
+  public Planned upgrading(UpgradeRequest wanted, Trials trials) {
+    UpgradeFindings found = UpgradeSurvey.look(fleet, cluster, spec, wanted, trials, forks);
+    return new Planned(
+        Upgrade.plan(spec, found, wanted),
         new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
   }
 

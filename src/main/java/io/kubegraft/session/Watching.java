@@ -10,6 +10,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.run.Watch;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,9 @@ final class Watching {
     boolean touches =
         plan.steps().stream()
             .anyMatch(step ->
-                step.action() instanceof EtcdAction || step.action() instanceof ControlPlaneAction);
+                step.action() instanceof EtcdAction
+                    || step.action() instanceof ControlPlaneAction
+                    || step.action() instanceof UpgradeAction);
     if (!touches) {
       return Optional.empty();
     }

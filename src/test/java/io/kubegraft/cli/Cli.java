@@ -3,10 +3,15 @@ package io.kubegraft.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import picocli.CommandLine;
 
 /// The program in this process, with what it printed.
 record Cli(int exit, String out, String err) {
   static Cli run(String... args) {
+    return run(Main.commandLine(), args);
+  }
+
+  static Cli run(CommandLine command, String... args) {
     PrintStream out = System.out;
     PrintStream err = System.err;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -14,7 +19,7 @@ record Cli(int exit, String out, String err) {
     try {
       System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
       System.setErr(new PrintStream(complained, true, StandardCharsets.UTF_8));
-      int exit = Main.commandLine().execute(args);
+      int exit = command.execute(args);
       return new Cli(
           exit,
           printed.toString(StandardCharsets.UTF_8),

@@ -28,6 +28,7 @@ public final class RootedHost implements Host {
   private final String name;
   private final Path root;
   private final Map<String, Integer> ports = new HashMap<>();
+  private boolean processes;
 
   public RootedHost(String name, Path root) {
     this.name = name;
@@ -39,6 +40,13 @@ public final class RootedHost implements Host {
         throw new UncheckedIOException(e);
       }
     }
+  }
+
+  /// The same with this machine's processes, which it may tell something. For scripts that touch
+  /// only what the test has started.
+  public RootedHost withProcesses() {
+    processes = true;
+    return this;
   }
 
   public Path path(String path) {
@@ -142,7 +150,7 @@ public final class RootedHost implements Host {
   }
 
   private String moved(String script) {
-    return script
+    return (processes ? script.replace("/proc/", "/./proc/") : script)
         .replaceAll(
             "(?<![A-Za-z0-9_}.*|$-])/(etc|run|var|proc|sys|root|opt|usr/local|usr/libexec)(?=/)",
             java.util.regex.Matcher.quoteReplacement(root.toString()) + "/$1")
@@ -193,7 +201,8 @@ public final class RootedHost implements Host {
     try {
       Path err = Files.createTempFile("stderr", ".txt");
       ProcessBuilder builder =
-          new ProcessBuilder("sh", "-c", kill() + moved(script)).redirectError(err.toFile());
+          new ProcessBuilder("sh", "-c", (processes ? "" : kill()) + moved(script))
+              .redirectError(err.toFile());
       builder.environment().merge("PATH", root + "/usr/local/bin", (old, own) -> own + ":" + old);
       Process process = builder.start();
       Thread feeder =
@@ -217,6 +226,7 @@ public final class RootedHost implements Host {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
   }

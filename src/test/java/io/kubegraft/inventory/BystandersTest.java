@@ -191,7 +191,7 @@ final class BystandersTest {
     ClusterSpec spec =
         ClusterSpec.of(InventoryReader.read(List.of(folder.resolve("hosts")), List.of()));
 
-    assertThat(spec.host("w2").orElseThrow().mistyped())
+    assertThat(spec.host("w2").orElseThrow().roleAdvice())
         .hasValue("Kubespray has no group " + typed + ": did you mean " + meant + "?");
   }
 
@@ -202,6 +202,6 @@ final class BystandersTest {
     ClusterSpec spec =
         ClusterSpec.of(InventoryReader.read(List.of(folder.resolve("hosts")), List.of()));
 
-    assertThat(spec.host("w2").orElseThrow().mistyped()).isEmpty();
+    assertThat(spec.host("w2").orElseThrow().roleAdvice()).isEmpty();
   }
 }

@@ -34,6 +34,8 @@ class LiveRolesTest {
         "[kube_control_plane]\n%1$s\n[minions]\n%2$s\n",
         "[kube-master]\n%1$s\n[kube-worker]\n%2$s\n",
         "[a]\n%1$s\n[b]\n%2$s\n[k8s_nodes:children]\na\nb\n",
+        "[kube_control_plane]\n%1$s\n[kube_worker]\n%2$s\n",
+        "[first_master]\nc\n[masters]\n%1$s\n[worker_nodes]\n%2$s\n",
         "[k8s]\n%1$s\n%2$s\n[master_node]\nc\nc2\n[worker_node]\nw\nw2\n",
         "[kubemaster]\n%1$s\n[kubeworker]\n%2$s\n[kubernetes:children]\nkubemaster\nkubeworker\n"
       })
@@ -101,6 +103,23 @@ class LiveRolesTest {
     assertThat(LiveRoles.likely(inventory("[x]\na\nb\n"))).containsExactly("a", "b");
   }
 
+  @Test
+  void whileNobodyAnswersWhoSeemsToBeAControlPlaneIsOne() throws IOException {
+    ClusterSpec spec =
+        ClusterSpec.of(LiveRoles.unseen(inventory("[workers]\na\nb\n[masters]\nc\n")));
+
+    assertThat(spec.with(Role.CONTROL_PLANE)).extracting(HostSpec::name).containsExactly("c");
+  }
+
+  @Test
+  void aNewHostWithoutAClearRoleIsToldTheVariableThatGivesItOne() throws IOException {
+    String mixed = "[hosts]\nnode-a\nnode-b\nnew";
+
+    assertThat(spec(mixed).host("new").orElseThrow().roleAdvice().orElseThrow())
+        .contains("kubernetes_role=node");
+    assertThat(roles(mixed + " kubernetes_role=node")).containsEntry("new", Set.of(Role.WORKER));
+  }
+
   private Map<String, Set<Role>> roles(String ini) throws IOException {
     return spec(ini).hosts().stream().collect(Collectors.toMap(HostSpec::name, HostSpec::roles));
   }
@@ -108,7 +127,7 @@ class LiveRolesTest {
   private ClusterSpec spec(String ini) throws IOException {
     Inventory inventory = inventory(ini);
     assertThat(LiveRoles.areNeeded(inventory)).isTrue();
-    return ClusterSpec.of(LiveRoles.of(inventory, NODES).inventory());
+    return LiveRoles.of(inventory, NODES).spec();
   }
 
   private Inventory inventory(String ini) throws IOException {

@@ -1,5 +1,6 @@
 package io.kubegraft.plan;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
@@ -161,8 +162,30 @@ public final class Clusters {
             new TreeSet<>(sans),
             Map.of(),
             Optional.empty(),
-            running));
+            running,
+            ApiFront.NONE));
     return this;
+  }
+
+  /// What a control plane does for the API's one address.
+  Clusters front(String host, ApiFront front) {
+    controlPlanes.computeIfPresent(host, (_, it) -> with(it, it.servers(), front));
+    return this;
+  }
+
+  private static ControlPlaneModel with(
+      ControlPlaneModel model, Map<String, String> servers, ApiFront front) {
+    return new ControlPlaneModel(
+        model.host(),
+        model.shared(),
+        servers,
+        model.joinConfig(),
+        model.etcdFlags(),
+        model.sans(),
+        model.certificateEnds(),
+        model.kubectl(),
+        model.components(),
+        front);
   }
 
   /// Where one of a control plane's kubeconfigs points.
@@ -172,16 +195,7 @@ public final class Clusters {
         (_, it) -> {
           Map<String, String> servers = new HashMap<>(it.servers());
           servers.put("/etc/kubernetes/" + name, server);
-          return new ControlPlaneModel(
-              it.host(),
-              it.shared(),
-              servers,
-              it.joinConfig(),
-              it.etcdFlags(),
-              it.sans(),
-              it.certificateEnds(),
-              it.kubectl(),
-              it.components());
+          return with(it, servers, it.front());
         });
     return this;
   }
@@ -376,7 +390,8 @@ public final class Clusters {
                 KUBELET_UNIT,
                 kubelet.isEmpty() ? version : kubelet,
                 servingCertificates,
-                donorsKubeadm)));
+                donorsKubeadm,
+                "")));
     return this;
   }
 

@@ -133,17 +133,14 @@ class ControlPlaneRemovalTest {
   }
 
   @Test
-  void aLocalHaproxyIsLeftAsItIsWhileItKnowsOneThatStays() {
-    haproxy("k8s-node4", 1, 2);
-
-    Plan plan = plan(true, "k8s-node1");
-
-    assertThat(plan.steps()).extracting(Step::id).doesNotContain("proxy/k8s-node4");
-    assertThat(plan.notes().toString()).contains("the local haproxy of k8s-node4 still names");
-
+  void aLocalHaproxyLearnsOfThoseThatStay() {
     haproxy("k8s-node4", 1);
-    assertThat(plan(true, "k8s-node1").refusals().toString())
-        .contains("the local haproxy of k8s-node4 only knows API servers that are removed");
+
+    assertThat(action(plan(true, "k8s-node1"), "haproxy/k8s-node4"))
+        .isEqualTo(
+            new ControlPlaneAction.HaproxyServers(
+                Map.of("k8s-node2", "10.200.70.12:6443", "k8s-node3", "10.200.70.13:6443"),
+                Map.of("k8s-node1", "10.200.70.11:6443")));
   }
 
   private void haproxy(String host, int... servers) {

@@ -9,10 +9,12 @@ import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Step;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,9 @@ class EndpointChangeTest {
   private final ClusterSpec spec = Specs.example("1-start.ini");
   private final Map<String, OnHost> hosts = new HashMap<>();
   private final Map<String, String> silent = new HashMap<>();
+  private final Set<String> own = new HashSet<>();
+  private final Map<String, List<String>> images = new HashMap<>();
+  private boolean local;
   private Set<String> sans = Set.of("kubernetes", "10.200.70.11");
   private Optional<String> kubeProxy = Optional.of(FIRST);
   private String clusterInfo = FIRST;
@@ -73,7 +78,10 @@ class EndpointChangeTest {
             hosts,
             spec.nodeNames());
     return EndpointChange.plan(
-        spec, new EndpointChange.Found(cluster.state(), derived, kubeProxy, silent), endpoint);
+        spec,
+        new EndpointChange.Found(cluster.state(), derived, kubeProxy, silent, own, images),
+        endpoint,
+        local);
   }
 
   @Test
@@ -119,6 +127,63 @@ class EndpointChangeTest {
     silent.put("k8s-node5", "no answer in time");
 
     assertRefused(plan(), "does not answer at " + NEW + " from k8s-node5: no answer in time");
+  }
+
+  @Test
+  void withLocalProxiesEachHostMeansItselfAndAWorkerHasAProxyBefore() {
+    local = true;
+    silent.put("k8s-node5", "no such name");
+    own.add("k8s-node5");
+
+    Plan plan = plan();
+
+    assertThat(action(plan, "local-proxy/k8s-node4"))
+        .isEqualTo(
+            new Action.AddLocalProxy(
+                List.of("10.200.70.11:6443"), "6443", "docker.io/library/nginx:1.28.2-alpine"));
+    assertThat(action(plan, "own-name/k8s-node4"))
+        .isEqualTo(new Action.OwnName(List.of("api.example.org"), "6443"));
+    assertThat(before(plan, "endpoint/k8s-node4"))
+        .contains("certificate/k8s-node1", "local-proxy/k8s-node4", "own-name/k8s-node4");
+    assertThat(plan.steps().stream().map(Step::id))
+        .contains("own-name/k8s-node1")
+        .doesNotContain("local-proxy/k8s-node1", "local-proxy/k8s-node5", "own-name/k8s-node5");
+  }
+
+  @Test
+  void theImageOfALocalProxyComesFromAWorkerThatHasOne() {
+    local = true;
+    String image = "reg.local/library/nginx:1.27-alpine";
+    images.put("k8s-node4", List.of("a/b:1"));
+    images.put("k8s-node5", List.of("a/b:1", image));
+
+    Plan plan = plan();
+
+    assertThat(action(plan, "images/k8s-node4"))
+        .isEqualTo(
+            new Action.LoadImages(
+                "k8s-node5", "linux/amd64", List.of(image), List.of(), List.of()));
+    assertThat(before(plan, "local-proxy/k8s-node4")).contains("images/k8s-node4");
+    assertThat(((Action.AddLocalProxy) action(plan, "local-proxy/k8s-node5")).image())
+        .isEqualTo(image);
+    assertThat(plan.steps().stream().map(Step::id)).doesNotContain("images/k8s-node5");
+  }
+
+  @Test
+  void withLocalProxiesEveryNodeMustBeReached() {
+    local = true;
+    hosts.put("k8s-node5", new OnHost.NotSeen("no route to host"));
+
+    assertRefused(plan(), "k8s-node5 is not in the inventory, or can't be read");
+  }
+
+  @Test
+  void localProxiesNeedANameOfTheirOwnAndThePortOfTheApiServers() {
+    local = true;
+
+    assertRefused(plan("api.example.org:8443"), "can't be the address of local proxies");
+    assertRefused(plan("localhost:6443"), "can't be the address of local proxies");
+    assertRefused(plan("10.200.70.99:6443"), "can't be the address of local proxies");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,8 @@ final class GrowthDeeds {
           Action.Finish _,
           Action.RequestServing _,
           Action.EnableService _,
+          Action.OwnName _,
+          Action.AddLocalProxy _,
           EtcdAction.Snapshot _,
           EtcdAction.Preflight _,
           EtcdAction.PeerList _ -> {}
@@ -98,8 +101,12 @@ final class GrowthDeeds {
           ControlPlaneAction.Balancer _,
           ControlPlaneAction.FollowEndpoint _,
           ControlPlaneAction.KubeProxy _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.KeepalivedPeers _,
+          ControlPlaneAction.ShareAddress _,
           RecoveryAction _,
-          RemovalAction _ ->
+          RemovalAction _,
+          UpgradeAction _ ->
           throw new IllegalStateException("growth removes nothing: " + step);
     }
     return Optional.empty();
@@ -139,6 +146,8 @@ final class GrowthDeeds {
           Action.VerifyNode _,
           Action.RequestServing _,
           Action.EnableService _,
+          Action.OwnName _,
+          Action.AddLocalProxy _,
           ControlPlaneAction.MarkOutdated _,
           EtcdAction.Snapshot _,
           EtcdAction.Preflight _,
@@ -156,8 +165,12 @@ final class GrowthDeeds {
           ControlPlaneAction.Balancer _,
           ControlPlaneAction.FollowEndpoint _,
           ControlPlaneAction.KubeProxy _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.KeepalivedPeers _,
+          ControlPlaneAction.ShareAddress _,
           RecoveryAction _,
-          RemovalAction _ ->
+          RemovalAction _,
+          UpgradeAction _ ->
           Optional.empty();
     };
   }

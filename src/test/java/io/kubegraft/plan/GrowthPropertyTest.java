@@ -59,11 +59,11 @@ class GrowthPropertyTest {
     return plans((_, plan) -> {
       Set<String> done = new HashSet<>();
       Phase.parts(plan)
-          .forEach((phase, steps) -> {
+          .forEach((part, steps) -> {
             Set<String> earlier = Set.copyOf(done);
             for (Step step : steps) {
               assertThat(done).containsAll(step.after());
-              if (phase.sideBySide()) {
+              if (part.phase().sideBySide()) {
                 assertThat(step.after())
                     .allMatch(id -> earlier.contains(id) || id.endsWith("/" + step.host()));
               }

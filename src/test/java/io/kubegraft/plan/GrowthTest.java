@@ -326,11 +326,17 @@ class GrowthTest {
   }
 
   @Test
-  void aHaproxyIsNotTouchedAndSaidSo() {
+  void workersWithAHaproxyAreLedToNewControlPlanesByThat() {
     cluster.proxy = "/etc/haproxy/haproxy.cfg";
     cluster.donor("k8s-node4");
+    Plan plan = plan(ALL_AT_ONCE);
 
-    assertThat(texts(plan(ALL_AT_ONCE))).anyMatch(text -> text.contains("haproxy"));
+    assertThat(action(plan, "haproxy/k8s-node5"))
+        .isInstanceOfSatisfying(
+            ControlPlaneAction.HaproxyServers.class,
+            haproxy ->
+                assertThat(haproxy.servers()).containsKeys("k8s-node1", "k8s-node2", "k8s-node3"));
+    assertThat(before(plan, "haproxy/k8s-node6")).contains("kubelet/k8s-node6");
   }
 
   @Test

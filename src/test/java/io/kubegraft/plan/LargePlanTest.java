@@ -49,6 +49,20 @@ class LargePlanTest {
 
   @Test
   @Timeout(120)
+  void anUpgradeOfManyThousandsIsPlannedWithRoomForThePodsOfEach() {
+    UpgradeWorld world = new UpgradeWorld("v1.35.4", WORKERS).has("v1.36.3");
+    world.kubelets.keySet().stream()
+        .filter(node -> node.startsWith("w-"))
+        .flatMap(node -> IntStream.range(0, 10).mapToObj(i -> pod("web" + i, node)))
+        .forEach(world.pods::add);
+
+    assertThat(world.plan("1.36").steps())
+        .extracting(Step::id)
+        .contains("uncordon/w-1", "uncordon/w-" + WORKERS);
+  }
+
+  @Test
+  @Timeout(120)
   void roomIsFoundForThousandsOfPodsAmongManyThousandsOfNodes() {
     IntStream.range(100, WORKERS).forEach(i -> cluster.node("w" + i, i, Map.of(), List.of()));
     Map<String, Resources> room = new HashMap<>();

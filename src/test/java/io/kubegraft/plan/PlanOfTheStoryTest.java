@@ -40,6 +40,17 @@ class PlanOfTheStoryTest {
         PlanText.render(plan("3-add-control-plane.ini"), Look.plain(), Optional.empty()));
   }
 
+  /// Kubelets leave the version in between out.
+  @Test
+  void anUpgradeOverTwoVersions() throws IOException {
+    Golden.check(
+        "plan-upgrade",
+        PlanText.render(
+            new UpgradeWorld("v1.34.2").has("v1.35.4", "v1.36.3").plan("1.36"),
+            Look.plain(),
+            Optional.empty()));
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {60, 80, 110})
   void itKeepsToTheWidth(int width) {

@@ -2,6 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Derived.Service;
 import io.kubegraft.cluster.Health;
@@ -188,15 +189,16 @@ class RepairsTest {
     hosts.put("k8s-node4", new OnHost.NotSeen("no route to host"));
     hosts.put(
         "k8s-node5",
-        new OnHost.Files(List.of("10.200.70.19:6443"), Map.of(), Map.of(), Map.of(), true));
+        new OnHost.Files(
+            List.of("10.200.70.11:6443", "10.200.70.19:6443"), Map.of(), Map.of(), Map.of(), true));
 
-    assertThat(plan().steps()).isEmpty();
+    assertThat(plan().steps())
+        .extracting(Step::action)
+        .containsExactly(
+            new ControlPlaneAction.HaproxyServers(Map.of("k8s-node1", "10.200.70.11:6443")));
     assertThat(plan().notes())
         .extracting(Note::text)
         .containsExactly(
-            "the local haproxy of k8s-node5 does not list the live control planes, and this version"
-                + " does not change it: set the servers in /etc/haproxy/haproxy.cfg to"
-                + " 10.200.70.11:6443 and restart the haproxy pod",
             "the files of k8s-node4 were not checked: no route to host. Run kubegraft apply again"
                 + " when it can be reached");
   }
@@ -210,7 +212,8 @@ class RepairsTest {
             Map.of(),
             Map.of(),
             false,
-            services));
+            services,
+            ApiFront.NONE));
   }
 
   private Set<String> inService(String example) {

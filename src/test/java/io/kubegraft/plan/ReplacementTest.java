@@ -119,6 +119,15 @@ class ReplacementTest {
   }
 
   @Test
+  void aControlPlaneWhoseApiServerIsDownGoesFirstThoughItsNodeIsReady() {
+    assertThat(replacement("k8s-node1", "k8s-node6").removesFirst(cluster.state())).isFalse();
+
+    cluster.servers.replaceAll(server -> server.with(new Health.Unhealthy("refused")));
+
+    assertThat(replacement("k8s-node1", "k8s-node6").removesFirst(cluster.state())).isTrue();
+  }
+
+  @Test
   void theOnlyControlPlaneIsNotRemovedInTheRunThatAddsTheNextOne() {
     StepList adding = new StepList();
     adding.add("k8s-node2", new Action.StartRuntime("containerd.service"), "", List.of());

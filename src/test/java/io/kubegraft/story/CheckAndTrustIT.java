@@ -26,11 +26,13 @@ class CheckAndTrustIT {
     LocalProgram.Ended check =
         new Kubegraft(lab, state).run("check", "-i", "examples/4-add-etcd.ini");
 
-    assertThat(check.exit()).as("%s", check).isEqualTo(5);
-    assertThat(check.out())
+    assertThat(check.exit()).as("%s", check).isEqualTo(2);
+    assertThat(check.oneLine())
         .contains(Lab.HOSTS)
-        .contains("0 fit, 3 to fix with --fix, 3 not fit or not reachable")
-        .doesNotContain("rm -rf", "kubeadm reset");
+        .contains("k8s-node1: is a control plane and a member of etcd of this cluster")
+        .contains("k8s-node4: is a node of this cluster: nothing to check")
+        .contains("3 to fix with --fix, 0 not fit or not reachable, 3 in this cluster already")
+        .doesNotContain("rm -rf", "kubeadm reset", "systemctl");
     assertThat(lab.openedSince(begin)).containsExactlyElementsOf(Lab.HOSTS);
   }
 

@@ -150,5 +150,10 @@ class GrowAllAtOnceIT {
   @Nested
   @ExtendWith(Rotating.class)
   @Order(2)
+  class ThenItIsUpgraded extends Upgraded {}
+
+  @Nested
+  @ExtendWith(Rotating.class)
+  @Order(3)
   class ThenItShrinks extends Shrunk {}
 }

@@ -2,6 +2,7 @@ package io.kubegraft.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,6 +74,18 @@ final class Lab {
     off.remove(host);
   }
 
+  /// Another Kubernetes, for an upgrade; the first time it is built.
+  void release(String minor, Path folder) {
+    LocalProgram.start(List.of(PROGRAM, "release", minor, folder.toString()), Map.of())
+        .await(Duration.ofMinutes(40))
+        .mustBeOk();
+  }
+
+  /// Every node can run the lab's workloads.
+  void spreadImages() {
+    LocalProgram.run(List.of(PROGRAM, "images")).mustBeOk();
+  }
+
   /// The whole cluster as it was at the start: for stories that change its control planes or etcd,
   /// and for whoever comes after them.
   void anew() {
@@ -89,6 +102,12 @@ final class Lab {
   /// Another starting cluster, as somebody makes one by hand: `kubeadm init`, and packages.
   void ofKubeadm() {
     up("--made-by", "kubeadm");
+    ofKubeadm = true;
+  }
+
+  /// The same behind a virtual address of its control planes.
+  void behindKeepalived() {
+    up("--made-by", "kubeadm-keepalived");
     ofKubeadm = true;
   }
 

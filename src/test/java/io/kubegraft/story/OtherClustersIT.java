@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,17 +84,44 @@ class OtherClustersIT {
           kubegraft.run("plan", "--detailed-exitcode", "-i", written.toString());
       assertThat(asItIs.exit()).as("%s", asItIs).isZero();
 
+      for (String donor : List.of("k8s-node4", "k8s-node5")) {
+        lab.must(
+            donor,
+            """
+            sed -i 's/="/&--max-pods=77 --node-ip=%s /' /var/lib/kubelet/kubeadm-flags.env
+            mkdir -p /etc/kubernetes/patches
+            echo 'podPidsLimit: 4242' >/etc/kubernetes/patches/kubeletconfiguration.yaml
+            """
+                .formatted(LabInventories.address(donor)));
+      }
       String inventory = LabInventories.write(folder, "k8s-node6").toString();
       kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
 
       assertThat(lab.ready("k8s-node6")).isEqualTo("True");
       assertThat(lab.taints("k8s-node6")).isEmpty();
+      assertThat(lab.must("k8s-node6", "pgrep -a kubelet; cat /var/lib/kubelet/config.yaml"))
+          .contains("--max-pods=77 --node-ip=10.200.70.16", "podPidsLimit: 4242");
       assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
           .contains("server: https://10.200.70.11:6443");
       LocalProgram.Ended again = kubegraft.run("plan", "--detailed-exitcode", "-i", inventory);
       assertThat(again.exit()).as("%s", again).isZero();
       LocalProgram.Ended status = kubegraft.run("status", "-i", inventory);
       assertThat(status.exit()).as("%s", status).isZero();
+      assertThat(status.oneLine()).contains("`kubegraft endpoint` sets one");
+
+      String[] endpoint = {"endpoint", "k8s-api.local:6443", "--local-proxy", "-i", inventory};
+      LocalProgram.Ended led = kubegraft.run(with(endpoint, "--yes"));
+      assertThat(led.exit()).as("%s", led).isZero();
+      LocalProgram.Ended rest = kubegraft.run(with(endpoint, "--plan", "--detailed-exitcode"));
+      assertThat(rest.exit()).as("%s", rest).isZero();
+
+      kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
+      kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
+
+      assertThat(lab.ready("k8s-node6")).isEqualTo("True");
+      assertThat(lab.must("k8s-node6", "getent ahostsv4 k8s-api.local")).startsWith("127.0.0.1 ");
+      assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
+          .contains("server: https://k8s-api.local:6443");
 
       kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
 
@@ -107,52 +135,99 @@ class OtherClustersIT {
 
   /// etcd runs in a pod beside each API server, and nothing stands in front of the API.
   @Test
-  void aPlainKubeadmInitGrowsToThreeControlPlanesAndDoesWithoutItsFirst(Lab lab) {
+  void aPlainKubeadmInitGrowsToThreeControlPlanesAndBackWithoutItsFirst(
+      Lab lab, @TempDir Path other) {
     lab.ofKubeadm();
     try {
       Kubegraft kubegraft = new Kubegraft(lab, state);
-      String inventory = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3");
-      assertThat(kubegraft.run("plan", "-i", inventory).oneLine())
-          .contains("the cluster's API has no address of its own", "kubegraft endpoint ");
+      Kubegraft elsewhere = new Kubegraft(lab, other);
+      String three = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3");
+      itGetsAnEndpoint(lab, kubegraft, elsewhere, three);
 
-      nameLeadsTo(lab, "10.200.70.11");
-      String[] endpoint = {"endpoint", "k8s-api.lab:6443", "--yes", "-i", inventory};
-      Kubegraft.Watched led = kubegraft.watched(endpoint);
-      assertThat(led.ended().exit()).as("%s", led.ended()).isZero();
-      assertThat(kubegraft.run(endpoint).mustBeOk()).contains("No changes.");
+      try (Oracle _ = new Oracle(lab)) {
+        new Kills(kubegraft, elsewhere).until("apply", "--yes", "-i", three);
+      }
+      assertWhole(kubegraft, three);
 
-      kubegraft.killedAt("join", "kubeadm join", "apply", "--yes", "-i", inventory);
-      kubegraft.apply(0, "-i", inventory);
-
-      LocalProgram.Ended status = kubegraft.run("status", "--deep", "-i", inventory);
-      assertThat(status.exit()).as("%s", status).isZero();
-      assertThat(status.out())
-          .contains("3 of 3 voters are up")
-          .containsPattern("Drift: +none found");
-      LocalProgram.Ended again = kubegraft.run("plan", "--detailed-exitcode", "-i", inventory);
-      assertThat(again.exit()).as("%s", again).isZero();
-
-      String[] first = {"remove", "k8s-node1", "--accept-even", "--yes", "-i", inventory};
-      assertThat(kubegraft.run(first).oneLine())
+      String four = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6");
+      String[] replace = {"replace", "k8s-node1", "k8s-node6", "--yes", "-i", four};
+      assertThat(kubegraft.run(replace).oneLine())
           .contains("leads to 10.200.70.11, which is removed");
       nameLeadsTo(lab, "10.200.70.12");
-      Kubegraft.Watched removed = kubegraft.watched(first);
-
-      assertThat(removed.ended().exit()).as("%s", removed.ended()).isZero();
-      assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
-          .isEqualTo("node/k8s-node2\nnode/k8s-node3\nnode/k8s-node4\nnode/k8s-node5\n");
+      try (Oracle _ = new Oracle(lab)) {
+        new Kills(kubegraft, elsewhere).until(replace);
+      }
       assertThat(lab.must("k8s-node1", "ls -A /etc/kubernetes /var/lib/etcd 2>/dev/null || true"))
           .doesNotContain("manifests", "member");
+      String others = controlPlanes("k8s-node2", "k8s-node3", "k8s-node6");
+      assertWhole(kubegraft, others);
+
+      new Kills(kubegraft, elsewhere)
+          .until("remove", "k8s-node3", "k8s-node6", "--yes", "-i", others);
+      assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
+          .isEqualTo("node/k8s-node2\nnode/k8s-node4\nnode/k8s-node5\n");
+
+      String two = controlPlanes("k8s-node2", "k8s-node3");
+      aJoinThatFailsIsTakenBackAndForeignCertificatesAreNotUsed(lab, kubegraft, two);
 
       // Of two members neither may fail.
       lab.off("k8s-node3");
-      LocalProgram.Ended recovered =
-          kubegraft.run("recover", "--confirm", "k8s-node2", "-i", inventory);
-      assertThat(recovered.exit()).as("%s", recovered).isZero();
+      kubegraft.run("recover", "--confirm", "k8s-node2", "-i", two).mustBeOk();
       assertThat(lab.must("k8s-node2", "kubectl get nodes -o name")).contains("node/k8s-node5");
     } finally {
       lab.usual();
     }
+  }
+
+  private static void itGetsAnEndpoint(
+      Lab lab, Kubegraft kubegraft, Kubegraft elsewhere, String inventory) {
+    assertThat(kubegraft.run("plan", "-i", inventory).oneLine())
+        .contains("the cluster's API has no address of its own", "kubegraft endpoint ");
+    String[] endpoint = {"endpoint", "k8s-api.lab:6443", "--yes", "-i", inventory};
+    nameLeadsTo(lab, "10.200.70.11");
+    // As with a load balancer that leads no host back to itself.
+    lab.must("k8s-node1", "sed -i 's/.* k8s-api.lab/10.200.70.14 k8s-api.lab/' /etc/hosts");
+    assertThat(kubegraft.run(endpoint).oneLine()).contains("from k8s-node1", "(hairpin)");
+
+    nameLeadsTo(lab, "10.200.70.11");
+    try (Oracle _ = new Oracle(lab)) {
+      new Kills(kubegraft, elsewhere).until(endpoint);
+    }
+    assertThat(kubegraft.run(endpoint).mustBeOk()).contains("No changes.");
+  }
+
+  /// A firewall that refuses looks like a port on which nothing listens yet.
+  private static void aJoinThatFailsIsTakenBackAndForeignCertificatesAreNotUsed(
+      Lab lab, Kubegraft kubegraft, String inventory) {
+    String[] apply = {"apply", "--accept-even", "--yes", "-i", inventory};
+    String rule = "INPUT -p tcp --dport 2380 -j REJECT --reject-with tcp-reset";
+    lab.must("k8s-node3", "iptables -I " + rule);
+    assertThat(kubegraft.run(apply).oneLine())
+        .contains("The etcd member at https://10.200.70.13:2380 was removed again");
+    assertThat(kubegraft.journal())
+        .anyMatch(line -> line.path("text").asText().contains("no vote until it has all data"));
+    lab.must("k8s-node3", "iptables -D " + rule);
+
+    String theirs = lab.must("k8s-node2", "tar -C /etc/kubernetes -cz pki | base64 -w0");
+    lab.must("k8s-node3", "echo " + theirs + " | base64 -d | tar -C /etc/kubernetes -xz");
+    kubegraft.run(apply).mustBeOk();
+
+    assertThat(
+            lab.must(
+                "k8s-node3", "openssl x509 -noout -text -in /etc/kubernetes/pki/etcd/peer.crt"))
+        .contains("10.200.70.13")
+        .doesNotContain("10.200.70.12");
+  }
+
+  private static void assertWhole(Kubegraft kubegraft, String inventory) {
+    assertThat(kubegraft.run("status", "--deep", "-i", inventory).mustBeOk())
+        .contains("3 of 3 voters are up")
+        .containsPattern("Drift: +none found");
+    kubegraft.run("plan", "--detailed-exitcode", "-i", inventory).mustBeOk();
+  }
+
+  private static String[] with(String[] words, String... more) {
+    return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
   }
 
   /// As DNS would, for every host.
@@ -164,7 +239,7 @@ class OtherClustersIT {
   }
 
   private String controlPlanes(String... names) {
-    Path file = folder.resolve("control-planes.ini");
+    Path file = folder.resolve(String.join("+", names) + ".ini");
     LocalProgram.write(
         file, LabInventories.grown(List.of(names), List.of(), List.of("k8s-node4", "k8s-node5")));
     return file.toString();

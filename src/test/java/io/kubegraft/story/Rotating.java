@@ -41,22 +41,27 @@ final class Rotating implements ExecutionCondition {
                   "GrowAllAtOnceIT$ThenItShrinks",
                   "ReplaceIT")),
           new Group(
-              2,
+              1,
               List.of(
                   "AbsentHostsIT",
+                  "BehindKeepalivedIT",
+                  "CutOffRunsIT",
+                  "DataLostIT",
+                  "FromADeskIT",
+                  "OtherClustersIT",
+                  "UnlikeMachinesIT")),
+          new Group(
+              2,
+              List.of(
                   "AdvisedReadsIT",
                   "BadHostsIT",
                   "BlockedPodsIT",
                   "CheckAndTrustIT",
                   "CloudDonorIT",
-                  "CutOffRunsIT",
-                  "DataLostIT",
                   "ExistingContainerdIT",
-                  "FromADeskIT",
+                  "GrowAllAtOnceIT$ThenItIsUpgraded",
                   "GrowAllAtOnceIT$ThenOneIsDown",
-                  "OtherClustersIT",
-                  "TwoWorkersIT",
-                  "UnlikeMachinesIT")));
+                  "TwoWorkersIT")));
 
   static Stream<String> classes() {
     return CLASSES.stream().flatMap(group -> group.stories().stream());

@@ -39,6 +39,9 @@ abstract class Shrunk {
     String[] remove = {"remove", "k8s-node1", "k8s-node3", "--yes", "-i", INVENTORY};
     Kills kills = new Kills(kubegraft, new Kubegraft(lab, other));
 
+    // As an upgrade leaves it, also on days when none came before.
+    lab.must("k8s-node3", "install -D /dev/null /var/lib/kubegraft/replaced/kubelet");
+
     try (Oracle _ = new Oracle(lab)) {
       kills.until(remove);
     }

@@ -79,7 +79,7 @@ public final class ApiServerFollow implements Work {
   /// Plans and reports read its flags in the API, from the mirror of its pod, which a kubelet
   /// brings up to date only every minute or so.
   private void show(LiveCluster cluster, Progress progress) {
-    cluster.api().touchMirror(action.nodeName());
+    cluster.api().staticPods().touchApiServer(action.nodeName());
     new Waiting(SHOWN_LIMIT, PAUSE, progress)
         .until(
             () ->

@@ -280,7 +280,7 @@ public final class ApiServerUpdate implements Work {
       return;
     }
     progress.at("waiting for its pod in the API");
-    api.touchMirror(action.nodeName());
+    api.staticPods().touchApiServer(action.nodeName());
     new Waiting(SHOWN_LIMIT, PAUSE, progress)
         .until(
             this::notShownYet,

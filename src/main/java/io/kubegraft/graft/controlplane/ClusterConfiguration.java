@@ -161,6 +161,10 @@ final class ClusterConfiguration {
     }
   }
 
+  void setVersion(String version) {
+    put(root, "kubernetesVersion", scalar(version));
+  }
+
   /// For a phase of kubeadm that shall write elsewhere.
   void setCertificatesDir(String folder) {
     put(root, "certificatesDir", scalar(folder));

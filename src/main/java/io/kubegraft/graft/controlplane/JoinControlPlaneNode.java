@@ -25,6 +25,8 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
+import io.kubegraft.view.run.Progress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /// `kubeadm join` of a control plane.
 ///
@@ -191,7 +195,7 @@ public final class JoinControlPlaneNode implements Work {
           clear();
           member.ifPresent(it -> it.demandRoom(action.nodeName()));
           progress.at("kubeadm join");
-          join(kubeadm);
+          join(kubeadm, progress);
         }
       }
     }
@@ -205,12 +209,32 @@ public final class JoinControlPlaneNode implements Work {
     return serves ? "finished an earlier join" : "joined";
   }
 
-  private void join(KubeadmJoin kubeadm) {
+  private void join(KubeadmJoin kubeadm, Progress progress) {
+    CountDownLatch ended = new CountDownLatch(1);
+    member.ifPresent(it -> Thread.startVirtualThread(() -> tell(it, ended, progress)));
     try {
       kubeadm.run(
           "", " --ignore-preflight-errors=" + Shell.quote(String.join(",", action.ignored())));
     } catch (StepException e) {
       throw member.map(it -> it.after(e)).orElse(e);
+    } finally {
+      ended.countDown();
+    }
+  }
+
+  /// kubeadm is silent until its end. This is never interrupted: that could close the journal.
+  private static void tell(JoiningMember member, CountDownLatch ended, Progress progress) {
+    try {
+      while (!ended.await(2, TimeUnit.SECONDS)) {
+        member
+            .standing()
+            .filter(_ -> ended.getCount() > 0)
+            .ifPresent(words -> progress.at("kubeadm join: " + words));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RemoteException e) {
+      // Nothing depends on it, and the join tells of a lost connection itself.
     }
   }
 

@@ -9,6 +9,7 @@ import io.kubegraft.plan.step.ControlPlaneAction.Kubeconfigs;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.view.run.Progress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class KubeconfigServers implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Duration PAUSE = Duration.ofMillis(300);
 
+  private static final String KUBELETS = "/etc/kubernetes/kubelet.conf";
   private static final Map<String, String> PODS =
       Map.of(
           "/etc/kubernetes/controller-manager.conf", "kube-controller-manager",
@@ -49,22 +51,36 @@ public final class KubeconfigServers implements Work {
         .forEach((path, server) -> {
           progress.at("changing " + path);
           String text = read(path);
-          host.write(
-              path,
-              Kubeconfig.pointedTo(text, server).orElse(text).getBytes(StandardCharsets.UTF_8),
-              host.modeOf(path));
-          restart(path, progress);
+          byte[] changed =
+              Kubeconfig.pointedTo(text, server).orElse(text).getBytes(StandardCharsets.UTF_8);
+          if (path.equals(KUBELETS)) {
+            changeKubelets(changed, progress);
+          } else {
+            host.write(path, changed, host.modeOf(path));
+            restart(path, progress);
+          }
         });
     return action.servers().size() == 1
         ? "1 kubeconfig changed"
         : action.servers().size() + " kubeconfigs changed";
   }
 
+  /// File and restart in one script: the next run sees only the file, and would leave a kubelet
+  /// that was not restarted with its old server.
+  private void changeKubelets(byte[] changed, Progress progress) {
+    host.write(KUBELETS + ".kubegraft", changed, host.modeOf(KUBELETS));
+    progress.at("restarting the kubelet");
+    host.must(
+        """
+        # restart the kubelet with its new kubeconfig
+        trap '' HUP TERM
+        mv -f %1$s.kubegraft "$(readlink -f %1$s)" && systemctl restart kubelet.service
+        """
+            .formatted(KUBELETS),
+        LIMIT);
+  }
+
   private void restart(String path, Progress progress) {
-    if (path.equals("/etc/kubernetes/kubelet.conf")) {
-      progress.at("restarting the kubelet");
-      host.must("systemctl restart kubelet.service", LIMIT);
-    }
     Optional.ofNullable(PODS.get(path))
         .ifPresent(name -> {
           progress.at("restarting " + name);

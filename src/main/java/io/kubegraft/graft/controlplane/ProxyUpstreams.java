@@ -3,21 +3,15 @@ package io.kubegraft.graft.controlplane;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.ServedCertificate;
+import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateProxy;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.PlainWords;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Lets a node's local nginx-proxy lead to all API servers.
 ///
@@ -32,50 +26,43 @@ import java.util.Set;
 /// changing it would make the kubelet start the pod anew.
 public final class ProxyUpstreams implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final Duration HANDSHAKE = Duration.ofSeconds(5);
   private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(300);
-  private static final int CONNECTIONS_EACH = 4;
 
   private final Host host;
   private final UpdateProxy action;
+  private final ReachedServers reached;
+
+  /// Not every node needs to have the same proxy.
+  private final HaproxyUpdate haproxy;
 
   public ProxyUpstreams(Host host, UpdateProxy action) {
     this.host = host;
     this.action = action;
+    this.reached = new ReachedServers(host, action.servers());
+    this.haproxy =
+        new HaproxyUpdate(
+            host,
+            new HaproxyServers(
+                action.servers().stream()
+                    .collect(Collectors.toMap(HostPort::host, server -> server))));
   }
 
   @Override
   public boolean check() {
-    return switch (proxy()) {
-      case NONE -> true;
-      case HAPROXY -> false;
-      case NGINX -> {
-        Upstreams upstreams = upstreams();
-        yield upstreams.leadTo(action.servers()) && notReached(upstreams).isEmpty();
-      }
-    };
+    if (!hasNginx()) {
+      return !hasHaproxy() || haproxy.check();
+    }
+    Upstreams upstreams = upstreams();
+    return upstreams.leadTo(action.servers())
+        && reached.missingThrough(upstreams.listens()).isEmpty();
   }
 
   @Override
   public String act(Progress progress) {
-    return switch (proxy()) {
-      case NONE -> "it has no local proxy";
-      case HAPROXY ->
-          throw new StepException(
-              Code.PROXY,
-              host.name()
-                  + ": its local proxy is haproxy; this version of kubegraft can't change"
-                  + " its configuration",
-              Next.words(
-                  "on "
-                      + host.name()
-                      + " set the servers of backend kube_api_backend in"
-                      + " /etc/haproxy/haproxy.cfg to "
-                      + String.join(", ", action.servers())
-                      + " and restart the haproxy pod, or run Kubespray's cluster.yml"));
-      case NGINX -> lead(progress);
-    };
+    return hasNginx()
+        ? lead(progress)
+        : hasHaproxy() ? haproxy.act(progress) : "it has no local proxy";
   }
 
   private String lead(Progress progress) {
@@ -101,28 +88,20 @@ public final class ProxyUpstreams implements Work {
     }
   }
 
-  private Proxy proxy() {
-    String found =
-        host.must(
-            """
-            # find the local proxy
-            m=/etc/kubernetes/manifests
-            if [ -e $m/nginx-proxy.yml ] && [ -e /etc/nginx/nginx.conf ]; then echo nginx
-            elif [ -e $m/haproxy.yml ] && [ -e /etc/haproxy/haproxy.cfg ]; then echo haproxy
-            else echo none; fi
-            """,
-            LIMIT);
-    return switch (found.strip()) {
-      case "nginx" -> Proxy.NGINX;
-      case "haproxy" -> Proxy.HAPROXY;
-      default -> Proxy.NONE;
-    };
+  private boolean hasNginx() {
+    return has("/etc/kubernetes/manifests/nginx-proxy.yml", Upstreams.PATH);
   }
 
-  private enum Proxy {
-    NGINX,
-    HAPROXY,
-    NONE
+  private boolean hasHaproxy() {
+    return has("/etc/kubernetes/manifests/haproxy.yml", HaproxyConfig.PATH)
+        || has("/etc/kubernetes/manifests/haproxy.yaml", HaproxyConfig.KUBEKEYS);
+  }
+
+  private boolean has(String manifest, String configuration) {
+    return host.run(
+            "# find the local proxy\n[ -e " + manifest + " ] && [ -e " + configuration + " ]",
+            LIMIT)
+        .ok();
   }
 
   private Upstreams upstreams() {
@@ -134,9 +113,7 @@ public final class ProxyUpstreams implements Work {
   }
 
   private void write(String text) {
-    host.must(
-        "cp -p %1$s \"%1$s.$(date -u +%%Y-%%m-%%d@%%H:%%M:%%S)~\"".formatted(Upstreams.PATH),
-        LIMIT);
+    HostFile.backup(host, Upstreams.PATH);
     host.write(Upstreams.PATH, text.getBytes(StandardCharsets.UTF_8), host.modeOf(Upstreams.PATH));
   }
 
@@ -182,55 +159,8 @@ public final class ProxyUpstreams implements Work {
   private void awaitReached(Upstreams upstreams, Progress progress) {
     new Waiting(REACH_LIMIT, PAUSE, progress)
         .until(
-            () -> notReached(upstreams),
+            () -> reached.missingThrough(upstreams.listens()),
             Code.PROXY,
             Next.on(host.name(), "crictl logs $(crictl ps -q --name nginx-proxy)"));
-  }
-
-  /// Several connections at once, held open, so that the proxy deals them out to all.
-  private Optional<String> notReached(Upstreams upstreams) {
-    List<ServedCertificate> open = new ArrayList<>();
-    try {
-      Set<X509Certificate> wanted = new HashSet<>();
-      for (String server : action.servers()) {
-        Optional<String> trouble = directly(server, wanted);
-        if (trouble.isPresent()) {
-          return trouble;
-        }
-      }
-      Set<X509Certificate> reached = new HashSet<>();
-      ListenAddress listens = upstreams.listens();
-      try (Host.Tunnel tunnel = host.tunnel(listens.host(), listens.port())) {
-        for (int i = 0; i < CONNECTIONS_EACH * wanted.size(); i++) {
-          ServedCertificate served = ServedCertificate.at(tunnel.localPort(), HANDSHAKE);
-          open.add(served);
-          reached.add(served.certificate());
-          if (reached.containsAll(wanted)) {
-            return Optional.empty();
-          }
-        }
-      } catch (IOException e) {
-        return Optional.of(
-            host.name() + ": its local proxy does not reach an API server: " + PlainWords.of(e));
-      }
-      return Optional.of(
-          "%s: its local proxy reaches %d of %d API servers"
-              .formatted(host.name(), reached.size(), wanted.size()));
-    } finally {
-      open.forEach(ServedCertificate::close);
-    }
-  }
-
-  private Optional<String> directly(String server, Set<X509Certificate> certificates) {
-    ListenAddress address = ListenAddress.of(server);
-    try (Host.Tunnel tunnel = host.tunnel(address.host(), address.port());
-        ServedCertificate served = ServedCertificate.at(tunnel.localPort(), HANDSHAKE)) {
-      certificates.add(served.certificate());
-      return Optional.empty();
-    } catch (IOException e) {
-      return Optional.of(
-          "%s: this host does not reach API server %s: %s"
-              .formatted(host.name(), server, PlainWords.of(e)));
-    }
   }
 }

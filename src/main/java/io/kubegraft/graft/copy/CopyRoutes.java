@@ -6,6 +6,7 @@ import io.kubegraft.plan.step.Action.CopyNodeFiles;
 import io.kubegraft.plan.step.Action.Prepare;
 import io.kubegraft.plan.step.EtcdAction.CopyEtcd;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction.CopyRelease;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.Collection;
@@ -78,6 +79,8 @@ public final class CopyRoutes {
           }
         }
         case CopyEtcd files -> addresses.put(step.host(), files.to().addresses().getFirst());
+        case CopyRelease files when !files.address().isEmpty() ->
+            addresses.put(step.host(), files.address());
         default -> {}
       }
     }

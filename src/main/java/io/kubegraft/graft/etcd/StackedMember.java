@@ -9,11 +9,13 @@ import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.EtcdAction.TakeBack;
+import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.view.run.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +68,17 @@ public final class StackedMember implements Work {
                   .formatted(host.name(), name, why),
               Next.kubegraft("status").then(Next.apply().as("when etcd is healthy")));
         });
+  }
+
+  /// How far it has come, in words; empty as long as it is not listed.
+  public Optional<String> standing() {
+    EtcdState state = etcd.state();
+    long size = state.voters().stream().mapToLong(EtcdMember::dbSize).max().orElse(0);
+    return listed(state)
+        .map(member ->
+            isIdle(member)
+                ? "its etcd member has no vote until it has all data (" + Sizes.inWords(size) + ")"
+                : "its etcd member votes");
   }
 
   /// What becomes of it when the join has failed. Whoever votes is left alone.

@@ -14,6 +14,7 @@ import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.RemovalAction.Drain;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.view.run.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +43,7 @@ public final class DrainNode implements Work {
   private final Pods pods;
   private final Drain action;
   private final Attachments attachments;
+  private final Next wayBack;
 
   /// IDs of the pods that were there at the beginning.
   private final Set<String> listed = new HashSet<>();
@@ -57,6 +59,15 @@ public final class DrainNode implements Work {
   private final Set<String> silent = new HashSet<>();
 
   public DrainNode(Pods pods, Drain action) {
+    this(
+        pods,
+        action,
+        Next.kubectl("uncordon " + action.nodeName()).as("if the node shall stay after all"));
+  }
+
+  /// @param wayBack the last advice of a failure
+  DrainNode(Pods pods, Drain action, Next wayBack) {
+    this.wayBack = wayBack;
     this.pods = pods;
     this.action = action;
     this.attachments = pods.attachments(action.nodeName());
@@ -174,7 +185,7 @@ public final class DrainNode implements Work {
         .then(
             Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + action.nodeName()))
         .thenApply()
-        .then(Next.kubectl("uncordon " + action.nodeName()).as("if the node shall stay after all"));
+        .then(wayBack);
   }
 
   @Override

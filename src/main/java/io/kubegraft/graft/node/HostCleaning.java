@@ -170,7 +170,7 @@ public final class HostCleaning implements Work {
         rmdir "$root" 2>/dev/null
       fi
       # Last: as long as they are there the host isn't clean.
-      for folder in /var/lib/cni /etc/cni/net.d /var/lib/kubelet /etc/kubernetes; do
+      for folder in /var/lib/kubegraft /var/lib/cni /etc/cni/net.d /var/lib/kubelet /etc/kubernetes; do
         [ ! -d "$folder" ] || find "$(readlink -f "$folder")" -mindepth 1 -depth -delete || exit 1
         # containerd stops when this one is removed.
         [ "$folder" = /etc/cni/net.d ] || rmdir "$folder" 2>/dev/null

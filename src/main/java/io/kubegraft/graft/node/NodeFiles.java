@@ -22,6 +22,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.view.run.Progress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -68,7 +69,12 @@ public final class NodeFiles implements Work {
 
   @Override
   public boolean check() {
-    NodeModel read = donors.of(donor);
+    NodeModel all = donors.of(donor);
+    NodeModel read =
+        all.with(
+            all.files().stream()
+                .filter(file -> !action.installed().contains(file.path()))
+                .toList());
     NodeModel donors = action.firstWorker() ? FirstWorker.files(read) : read;
     Map<String, String> texts = texts(donors);
     NodeModel model = withMade(donors, texts);
@@ -214,7 +220,7 @@ public final class NodeFiles implements Work {
               ? rewrite.apply(read.get())
               : rewrite.withNewcomerInLists(read.get());
       if (path.equals(none.path())) {
-        text = registration.into(new KubeletEnv(text, model.kubelet().unit()), donor.name());
+        text = kubeletEnv(read.get(), model, rewrite);
       }
       if (action.firstWorker() && path.equals("/etc/kubernetes/kubelet-config.yaml")) {
         text = FirstWorker.reserving(text);
@@ -226,18 +232,28 @@ public final class NodeFiles implements Work {
                   path + ": " + (NodeFile.isSecret(file) ? "(only root may read it)" : trace)));
       texts.put(path, text);
     }
+    if (none.carrier().isPresent() && !texts.containsKey(none.path())) {
+      String text = kubeletEnv("", model, rewrite);
+      rewrite
+          .traces(text)
+          .forEach(trace -> traces.add("/var/lib/kubelet/kubeadm-flags.env: " + trace));
+      texts.put(none.path(), text);
+    }
     Traces.refuse(
         donor.name(),
         newcomer.name(),
         traces,
         Next.words("check these files on " + donor.name())
             .then(Next.kubegraft("plan --donor HOST").as("or another donor")));
-    if (none.carrier().isPresent()) {
-      texts.computeIfAbsent(none.path(), _ -> registration.into(none, donor.name()));
-    }
     HostsFile.wanted(model, rewrite, action.hostsLines(), newcomer)
         .ifPresent(text -> texts.put(HostsFile.PATH, text));
     return texts;
+  }
+
+  private String kubeletEnv(String donors, NodeModel model, Rewrite rewrite) {
+    KubeletEnv env =
+        new KubeletEnv(donors, model.kubelet().unit()).withKubeadms(model.kubelet().kubeadmFlags());
+    return registration.into(new KubeletEnv(rewrite.apply(env.text()), env.unit()), donor.name());
   }
 
   private static boolean isProgram(ModelFile file, Map<String, String> texts) {

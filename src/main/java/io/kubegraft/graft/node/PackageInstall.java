@@ -30,7 +30,21 @@ public final class PackageInstall implements Work {
 
   @Override
   public boolean check() {
-    return action.packages().entrySet().stream().allMatch(this::isInstalled);
+    return action.packages().entrySet().stream().allMatch(this::isInstalled)
+        && (action.held().isEmpty() || areHeld());
+  }
+
+  private boolean areHeld() {
+    return newcomer
+        .run(
+            """
+            # look which packages are held
+            held=$( { apt-mark showhold || dnf -q versionlock list || yum -q versionlock list; } 2>/dev/null)
+            for p in %s; do echo "$held" | grep -q -x -e "$p" -e "$p-[0-9].*" -e "[0-9]*:$p-[0-9].*" || exit 1; done
+            """
+                .formatted(Shell.words(action.held())),
+            LIMIT)
+        .ok();
   }
 
   private boolean isInstalled(Map.Entry<String, String> wanted) {
@@ -44,7 +58,10 @@ public final class PackageInstall implements Work {
         fi
         """
             .formatted(Shell.quote(wanted.getKey()));
-    return newcomer.run(script, LIMIT).stdout().strip().equals("installed " + wanted.getValue());
+    String found = newcomer.run(script, LIMIT).stdout().strip();
+    return wanted.getValue().isEmpty()
+        ? found.startsWith("installed ")
+        : found.equals("installed " + wanted.getValue());
   }
 
   @Override
@@ -58,16 +75,19 @@ public final class PackageInstall implements Work {
         # What it could have instead is said where it can't have these.
         if command -v apt-get >/dev/null 2>&1; then
           export DEBIAN_FRONTEND=noninteractive
-          apt-get update -q && apt-get install -y -q --no-install-recommends %1$s && exit
+          # An installation that was cut off goes on first: apt refuses everything else.
+          dpkg --configure -a
+          apt-get update -q && apt-get install -y -q --no-install-recommends --allow-change-held-packages \\
+            --allow-downgrades %1$s && exit
           apt-cache madison %3$s | head -n 8
         elif command -v dnf >/dev/null 2>&1; then
-          dnf install -y -q %2$s && exit
+          dnf install -y -q --disableexcludes=all %2$s && exit
           dnf list -q --showduplicates %3$s | tail -n 8
         elif command -v zypper >/dev/null 2>&1; then
           zypper --non-interactive install --oldpackage %1$s && exit
           zypper --non-interactive search -s --match-exact %3$s | tail -n 8
         elif command -v yum >/dev/null 2>&1; then
-          yum install -y -q %2$s && exit
+          yum install -y -q --disableexcludes=all %2$s && exit
           yum list -q --showduplicates %3$s | tail -n 8
         else
           echo "none of apt-get, dnf, zypper and yum is installed"
@@ -83,10 +103,20 @@ public final class PackageInstall implements Work {
           newcomer.name()
               + ": its package manager can't install "
               + inWords()
-              + " (the version on its donor; kubegraft installs no other)"
+              + (action.packages().values().stream().allMatch(String::isEmpty)
+                  ? ""
+                  : " (versions are those on its donor; kubegraft installs no others)")
               + (output.tail().isEmpty() ? "" : ":\n" + output.tail()),
-          Next.words("add a package repository that has this version, on " + newcomer.name())
+          Next.words(
+                  "add a package repository that has them, on "
+                      + newcomer.name()
+                      + ", or install them there by hand")
               .thenApply()
+              .then(
+                  action.packages().containsKey("kubelet")
+                      ? Next.on(newcomer.name(), "rm -r /var/lib/apt/lists/* /var/cache/dnf/*")
+                          .as("or this: the next apply copies them from the donor")
+                      : Next.none())
               .then(
                   Next.kubegraft("plan --donor HOST")
                       .as(
@@ -94,12 +124,29 @@ public final class PackageInstall implements Work {
                               + newcomer.name()
                               + ", or one whose runtime is not from a package")));
     }
-    return String.join(", ", action.packages().keySet());
+    hold();
+    return action.packages().keySet().stream().sorted().collect(Collectors.joining(", "));
+  }
+
+  /// As on the donor: the next update of the host would bring another Kubernetes.
+  private void hold() {
+    if (action.held().isEmpty()) {
+      return;
+    }
+    newcomer.must(
+        """
+        # hold packages
+        if command -v apt-mark >/dev/null 2>&1; then apt-mark hold %1$s >/dev/null
+        elif command -v dnf >/dev/null 2>&1; then dnf -q versionlock add %1$s
+        else yum -q versionlock add %1$s; fi
+        """
+            .formatted(Shell.words(action.held())),
+        LIMIT);
   }
 
   private String inWords() {
     return action.packages().entrySet().stream()
-        .map(entry -> entry.getKey() + " " + entry.getValue())
+        .map(entry -> (entry.getKey() + " " + entry.getValue()).strip())
         .sorted()
         .collect(Collectors.joining(", "));
   }
@@ -111,7 +158,10 @@ public final class PackageInstall implements Work {
   private String words(String separator) {
     List<String> words =
         action.packages().entrySet().stream()
-            .map(entry -> entry.getKey() + separator + entry.getValue())
+            .map(entry ->
+                entry.getValue().isEmpty()
+                    ? entry.getKey()
+                    : entry.getKey() + separator + entry.getValue())
             .sorted()
             .toList();
     return Shell.words(words);

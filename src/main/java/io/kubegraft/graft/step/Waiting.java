@@ -9,6 +9,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// Waits for a condition, up to a deadline. What is still missing is told at every look, so nobody
 /// waits without knowing for what. Running out of time is a failure that says what was missing
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 /// @param progress told what is missing
 public record Waiting(Duration limit, Duration pause, Progress progress) {
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final Pattern ROLE = Pattern.compile("User \"[^\"]*\" cannot ");
 
   /// @param missing what is still in the way, empty when nothing is
   /// @param code of what it is when time runs out
@@ -61,9 +63,12 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
   }
 
   /// Whether a server that is in order said this. Without a status there was no answer at all; a
-  /// server that is coming up or going down, or lost etcd for a moment, says 5xx or 429.
+  /// server that is coming up or going down, or lost etcd for a moment, says 5xx or 429. One that
+  /// has not read its roles yet lets nobody do anything, not even us.
   private static boolean isAnAnswer(KubernetesClientException e) {
     return e.getCode() >= HttpURLConnection.HTTP_OK
+        && !(e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+            && ROLE.matcher(String.valueOf(e.getMessage())).find())
         && e.getCode() != TOO_MANY_REQUESTS
         && e.getCode() < HttpURLConnection.HTTP_INTERNAL_ERROR;
   }

@@ -1,6 +1,5 @@
 package io.kubegraft.observe.api;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -33,7 +32,6 @@ import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +48,6 @@ public final class KubeApi implements AutoCloseable {
 
   private static final int QUICK = 2;
   private static final String LOCK = "kubegraft";
-  private static final Map<String, String> OUTDATED = Map.of("kubegraft.io/mirror", "outdated");
 
   private final KubernetesClient client;
 
@@ -241,6 +238,16 @@ public final class KubeApi implements AutoCloseable {
     return new ConfigMaps(client, once, atOnce, writes, patches);
   }
 
+  /// Which releases of Kubernetes it runs.
+  public Releases releases() {
+    return new Releases(client, configMaps());
+  }
+
+  /// What kubelets run of files on their own hosts.
+  public StaticPods staticPods() {
+    return new StaticPods(client, once, writes, patches);
+  }
+
   public List<DaemonSet> daemonSets() {
     return client.apps().daemonSets().inAnyNamespace().list().getItems().stream()
         .map(FromApi::daemonSet)
@@ -264,6 +271,14 @@ public final class KubeApi implements AutoCloseable {
     return new Pods(client, once, writes, patches);
   }
 
+  public Webhooks webhooks() {
+    return new Webhooks(client);
+  }
+
+  public Workloads workloads() {
+    return new Workloads(client);
+  }
+
   /// What the cluster itself says of why something isn't as it should be.
   public Warnings warnings() {
     return new Warnings(quick);
@@ -271,32 +286,9 @@ public final class KubeApi implements AutoCloseable {
 
   /// Every API server that runs as a static pod, as kubeadm makes them.
   public List<ApiServer> apiServers() {
-    return apiServerPods().stream().map(FromApi::apiServer).toList();
-  }
-
-  /// Has a node's kubelet look at the mirror of its API server's pod. What it finds outdated there
-  /// it replaces, but it looks only when something happens to the pod or the mirror, which after a
-  /// restart may be a minute later. The mark goes with the outdated mirror.
-  public void touchMirror(String node) {
-    for (Pod pod : apiServerPods()) {
-      if (node.equals(pod.getSpec().getNodeName())) {
-        String name = pod.getMetadata().getName();
-        writes.to(
-            "Pod kube-system/" + name,
-            Next.kubectl("-n kube-system get pod " + name + " -o yaml"),
-            () ->
-                patches.annotate(once.pods().inNamespace("kube-system").withName(name), OUTDATED));
-      }
-    }
-  }
-
-  private List<Pod> apiServerPods() {
-    return client
-        .pods()
-        .inNamespace("kube-system")
-        .withLabel("component", "kube-apiserver")
-        .list()
-        .getItems();
+    return StaticPods.with(client, "component", "kube-apiserver").stream()
+        .map(FromApi::apiServer)
+        .toList();
   }
 
   /// kubeadm's ClusterConfiguration, as the cluster keeps it.

@@ -101,6 +101,12 @@ public final class KubeadmConfig {
         : List.of();
   }
 
+  /// From where kubeadm takes its images.
+  public static String imageRepository(String text) {
+    Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    return string(map(document).get("imageRepository")).orElse("registry.k8s.io");
+  }
+
   private static Map<?, ?> map(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }

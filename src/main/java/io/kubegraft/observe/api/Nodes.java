@@ -65,6 +65,15 @@ public final class Nodes {
         });
   }
 
+  public Optional<String> annotation(String node, String name) {
+    return Optional.ofNullable(client.nodes().withName(node).get())
+        .map(found -> found.getMetadata().getAnnotations().get(name));
+  }
+
+  public void unannotate(String node, String name) {
+    changing(node, () -> patches.unannotate(once.nodes().withName(node), name));
+  }
+
   /// Deletes a Node object. Its host, if it runs, registers anew.
   public void delete(String name) {
     changing(name, () -> once.nodes().withName(name).delete());

@@ -33,6 +33,10 @@ final class Patches {
     merge(of, Map.of("metadata", Map.of("labels", Collections.singletonMap(label, null))));
   }
 
+  void unannotate(Resource<?> of, String name) {
+    merge(of, Map.of("metadata", Map.of("annotations", Collections.singletonMap(name, null))));
+  }
+
   /// Sets annotations, in the same way; of what is gone meanwhile nothing is wanted.
   void annotate(Resource<?> of, Map<String, String> annotations) {
     try {

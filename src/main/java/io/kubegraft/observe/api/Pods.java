@@ -59,11 +59,19 @@ public final class Pods {
     writes.to(
         "Node " + node,
         Next.kubectl("get node " + node),
-        () -> patches.merge(once.nodes().withName(node), Map.of("spec", unschedulable())));
+        () -> patches.merge(once.nodes().withName(node), unschedulable(true)));
   }
 
-  private static Map<String, Boolean> unschedulable() {
-    return Map.of("unschedulable", true);
+  /// Lets new pods come to it again.
+  public void uncordon(String node) {
+    writes.to(
+        "Node " + node,
+        Next.kubectl("get node " + node),
+        () -> patches.merge(once.nodes().withName(node), unschedulable(false)));
+  }
+
+  private static Map<String, Map<String, Boolean>> unschedulable(boolean is) {
+    return Map.of("spec", Map.of("unschedulable", is));
   }
 
   /// Asks the API to evict a pod. It is gone some time later.

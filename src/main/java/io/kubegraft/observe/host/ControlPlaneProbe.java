@@ -33,7 +33,9 @@ public final class ControlPlaneProbe {
   }
 
   static String script() {
-    return "# read the configuration of the control plane\n" + Script.named("control-plane.sh");
+    return "# read the configuration of the control plane\n"
+        + Script.named(FrontLines.SCRIPT)
+        + Script.named("control-plane.sh");
   }
 
   static ControlPlaneModel parse(String host, String output) {
@@ -94,7 +96,8 @@ public final class ControlPlaneProbe {
             .orElse(Set.of()),
         ends,
         kubectl,
-        components);
+        components,
+        FrontLines.in(lines));
   }
 
   private static Component.Name component(String program) {

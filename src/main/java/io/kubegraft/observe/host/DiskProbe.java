@@ -1,5 +1,6 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.remote.Host;
@@ -32,7 +33,9 @@ public final class DiskProbe {
   }
 
   private static String script() {
-    return "# read the configuration files\n" + Script.named("disk.sh");
+    return "# read the configuration files\n"
+        + Script.named(FrontLines.SCRIPT)
+        + Script.named("disk.sh");
   }
 
   static OnHost parse(String host, String output) {
@@ -59,8 +62,10 @@ public final class DiskProbe {
         default -> {}
       }
     }
+    ApiFront front = FrontLines.in(lines);
+    boolean haproxy = upstreams.isEmpty() && !front.servers().isEmpty();
     return new OnHost.Files(
-        upstreams, kubeconfigs, peers, ends, lines.contains("proxy haproxy"), services);
+        haproxy ? front.servers() : upstreams, kubeconfigs, peers, ends, haproxy, services, front);
   }
 
   /// @param words as `systemctl is-active` and `systemctl is-enabled` say it

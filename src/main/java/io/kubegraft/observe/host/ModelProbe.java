@@ -4,6 +4,7 @@ import io.kubegraft.cluster.DataFolder;
 import io.kubegraft.cluster.Linked;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.OwnedPackage;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -16,6 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads from a donor what makes it a node: one script, one round trip.
 public final class ModelProbe {
@@ -29,8 +33,10 @@ public final class ModelProbe {
   }
 
   static String script() {
-    return "# read the configuration of the node\n%s%s%s"
-        .formatted(Script.named("linked.sh"), Script.named("reads.sh"), Script.named("model.sh"));
+    return "# read the configuration of the node\n"
+        + Stream.of("linked.sh", "reads.sh", "owners.sh", "model.sh")
+            .map(Script::named)
+            .collect(Collectors.joining());
   }
 
   static NodeModel parse(String host, String node, String output) {
@@ -51,6 +57,8 @@ public final class ModelProbe {
     Map<String, String> links = new LinkedHashMap<>();
     Map<String, String> runtimes = new LinkedHashMap<>();
     Map<String, String> stays = new LinkedHashMap<>();
+    Map<String, OwnedPackage> owned = new TreeMap<>();
+    Map<String, List<String>> owns = new TreeMap<>();
     List<Linked> linked = new ArrayList<>();
     List<String> ofControlPlane = new ArrayList<>();
     for (String line : lines.subList(0, lines.size() - 1)) {
@@ -72,6 +80,15 @@ public final class ModelProbe {
         case "hosts" -> hosts.add(value);
         case "hostsline" -> hostsLines.add(value.strip());
         case "static" -> ofControlPlane.add(value.strip());
+        case "owned" -> {
+          String[] words = value.split(" ");
+          owned.put(
+              words[0], new OwnedPackage(words[0], words[1], words[2].equals("held"), List.of()));
+        }
+        case "owns" -> {
+          String[] words = value.split(" ", 2);
+          owns.computeIfAbsent(words[0], _ -> new ArrayList<>()).add(words[1]);
+        }
         case "linked" -> linked.add(Linked.of(host, value));
         case "stays" -> {
           String[] fields = value.split("\\|", 2);
@@ -111,26 +128,51 @@ public final class ModelProbe {
         required(single, "bindir", host, "its kubelet.service has no path of the kubelet"),
         hosts,
         new NodeModel.Settings(
-            single.getOrDefault("failswapon", "").equalsIgnoreCase("false"),
-            Optional.ofNullable(single.get("resolvconf")).filter(path -> !path.isBlank()),
-            runtimes,
-            hostsLines,
-            Optional.ofNullable(single.get("cni")).map(String::strip),
-            linked,
-            stays,
-            DataFolder.of(single.getOrDefault("pods", ""), DataFolder.PODS),
-            DataFolder.of(single.getOrDefault("images", ""), DataFolder.IMAGES)),
+                single.getOrDefault("failswapon", "").equalsIgnoreCase("false"),
+                Optional.ofNullable(single.get("resolvconf")).filter(path -> !path.isBlank()),
+                runtimes,
+                hostsLines,
+                Optional.ofNullable(single.get("cni")).map(String::strip),
+                linked,
+                stays,
+                DataFolder.of(single.getOrDefault("pods", ""), DataFolder.PODS),
+                DataFolder.of(single.getOrDefault("images", ""), DataFolder.IMAGES))
+            .from(
+                owned.values().stream()
+                    .map(it ->
+                        new OwnedPackage(
+                            it.name(),
+                            it.version(),
+                            it.held(),
+                            spelt(owns.getOrDefault(it.name(), List.of()), files)))
+                    .toList()),
         new NodeModel.Kubelet(
             decoded(single.getOrDefault("kubeletenv", "")),
             decoded(single.getOrDefault("kubeletunit", "")),
             single.getOrDefault("kubeletversion", "").strip(),
             single.containsKey("serving"),
-            single.getOrDefault("kubeadmversion", "").strip()),
+            single.getOrDefault("kubeadmversion", "").strip(),
+            single.getOrDefault("kubeadmflags", "").strip()),
         controlPlane
             ? Optional.of(
                 new NodeModel.OfControlPlane(
                     ofControlPlane.stream().sorted().distinct().toList(), said(single, "asked")))
             : Optional.empty());
+  }
+
+  /// Where /lib leads to /usr/lib, a package may spell a path as the host doesn't.
+  private static List<String> spelt(List<String> paths, List<ModelFile> files) {
+    Map<String, String> here =
+        files.stream()
+            .collect(
+                Collectors.toMap(
+                    file -> file.path().replaceFirst("^/usr/", "/"),
+                    ModelFile::path,
+                    (first, _) -> first));
+    return paths.stream()
+        .map(path -> here.getOrDefault(path.replaceFirst("^/usr/", "/"), path))
+        .distinct()
+        .toList();
   }
 
   /// How a worker joins whose donor has no file that says it: control planes have none, nor have

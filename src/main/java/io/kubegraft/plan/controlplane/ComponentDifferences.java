@@ -6,6 +6,7 @@ import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.plan.controlplane.ComponentDifference.Kind;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
@@ -92,7 +93,10 @@ public final class ComponentDifferences {
         .joinConfig()
         .map(PATCHES::matcher)
         .filter(Matcher::find)
-        .map(matcher -> matcher.group(1).replaceAll("/+$", "") + "/" + component.program())
+        .map(matcher -> matcher.group(1).replaceAll("/+$", ""))
+        .or(() ->
+            Optional.of("/etc/kubernetes/patches").filter(_ -> running.joinConfig().isEmpty()))
+        .map(folder -> folder + "/" + component.program())
         .filter(start -> running.shared().stream().anyMatch(path -> path.startsWith(start)))
         .isPresent();
   }
@@ -201,7 +205,6 @@ public final class ComponentDifferences {
     if (hurting.isEmpty()) {
       return Optional.empty();
     }
-    boolean lists = !settings.configApiVersion().matches(".*/v1beta[123]");
     return Optional.of(
         new LeftOut(
             newcomer,
@@ -209,17 +212,79 @@ public final class ComponentDifferences {
             "its control plane would differ from "
                 + running.host()
                 + "'s, because kubeadm creates it from ConfigMap kubeadm-config, which differs:\n"
+                + inWords(hurting, running),
+            mend(hurting, settings).thenPlan()));
+  }
+
+  /// Which settings a newer version refuses.
+  public interface Outdated {
+    boolean is(Component.Name component, String flag, String value);
+  }
+
+  /// Whether it is a difference also without the settings that have to go.
+  private static boolean stops(ComponentDifference it, Outdated outdated) {
+    return it.hurts()
+        && Stream.of(it.running(), it.newcomer())
+                .map(values ->
+                    canonical(it.subject(), values).stream()
+                        .filter(value -> !outdated.is(it.component(), it.subject(), value))
+                        .toList())
+                .distinct()
+                .count()
+            > 1;
+  }
+
+  /// What else an upgrade changes of a control plane besides its version.
+  public static Optional<Note> changedByUpgrade(
+      ControlPlaneModel running, ClusterSettings settings, Outdated outdated) {
+    List<String> changed =
+        of(running, settings).stream()
+            .filter(it -> !stops(it, outdated) && !isPatched(it.component(), running))
+            .map(it ->
+                it.component().program()
+                    + (it.kind() == Kind.FLAG ? " --" : " mount of ")
+                    + it.subject())
+            .toList();
+    return changed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                "on "
+                    + running.host()
+                    + " these become as ConfigMap kubeadm-config has them: "
+                    + String.join(", ", changed)));
+  }
+
+  /// Why an upgrade would change more of a control plane than its version.
+  public static Optional<Refusal> lost(
+      ControlPlaneModel running, ClusterSettings settings, Outdated outdated) {
+    List<ComponentDifference> hurting =
+        of(running, settings).stream().filter(it -> stops(it, outdated)).toList();
+    return hurting.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.COMPONENTS_DIFFER,
+                "an upgrade creates the control plane of "
+                    + running.host()
+                    + " anew from ConfigMap kubeadm-config, which differs from what runs:\n"
+                    + inWords(hurting, running),
+                mend(hurting, settings).thenApply()));
+  }
+
+  private static String inWords(List<ComponentDifference> hurting, ControlPlaneModel running) {
+    return hurting.stream().map(it -> it.inWords(running.host())).collect(Collectors.joining("\n"));
+  }
+
+  private static Next mend(List<ComponentDifference> hurting, ClusterSettings settings) {
+    boolean lists = !settings.configApiVersion().matches(".*/v1beta[123]");
+    return Next.kubectl("-n kube-system edit configmap kubeadm-config")
+        .as(
+            "in its ClusterConfiguration:\n"
                 + hurting.stream()
-                    .map(it -> it.inWords(running.host()))
-                    .collect(Collectors.joining("\n")),
-            Next.kubectl("-n kube-system edit configmap kubeadm-config")
-                .as(
-                    "in its ClusterConfiguration:\n"
-                        + hurting.stream()
-                            .flatMap(it -> it.mend(lists).stream())
-                            .map(line -> "#   " + line)
-                            .collect(Collectors.joining("\n")))
-                .thenPlan()));
+                    .flatMap(it -> it.mend(lists).stream())
+                    .map(line -> "#   " + line)
+                    .collect(Collectors.joining("\n")));
   }
 
   /// What else differs, in one line; none where nothing does.

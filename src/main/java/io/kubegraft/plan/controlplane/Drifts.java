@@ -190,7 +190,7 @@ public final class Drifts {
     switch (found) {
       case Derived.OnHost.NotSeen _ -> {}
       case Derived.OnHost.Files files -> {
-        upstreams(host, files.upstreams());
+        upstreams(host, files.haproxy() ? ofTheApi(files.upstreams()) : files.upstreams());
         files.kubeconfigs().keySet().stream()
             .sorted()
             .forEach(path -> kubeconfig(host, files, path));
@@ -217,6 +217,23 @@ public final class Drifts {
   private boolean works(String host, Derived.OnHost.Files files, String server) {
     return files.kubeletServer().map(Drifts::hostOf).equals(Optional.of(hostOf(server)))
         && state.node(derived.nodeName(host)).filter(node -> node.ready().isHealthy()).isPresent();
+  }
+
+  /// A host may have a haproxy for something else.
+  private List<String> ofTheApi(List<String> servers) {
+    Set<String> ports =
+        state.api().servers().stream()
+            .map(server -> String.valueOf(server.port()))
+            .collect(Collectors.toSet());
+    boolean known =
+        servers.stream()
+            .anyMatch(server ->
+                ports.contains(HostPort.port(server))
+                    && controlPlanes()
+                        .anyMatch(node -> node.addresses().contains(HostPort.host(server))));
+    return known
+        ? servers.stream().filter(server -> ports.contains(HostPort.port(server))).toList()
+        : List.of();
   }
 
   private void upstreams(String host, List<String> upstreams) {

@@ -76,13 +76,7 @@ public final class Followers {
       ClusterState state,
       Scope scope,
       Map<String, String> notes) {
-    if (proxies.areHaproxies()) {
-      notes.put(
-          "haproxy",
-          "workers reach the API through a local haproxy, which this version does not update:"
-              + " they keep using the old control planes");
-    }
-    if (proxies.areUsed()) {
+    if (proxies.areUsed() || proxies.areHaproxies()) {
       List<HostSpec> workers = Newcomers.liveWorkers(spec, state);
       put(
           notes,

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /// Everything that says where a control plane or a member of etcd is follows before its host is
 /// cleaned. What names nobody who leaves is not touched.
@@ -40,11 +39,6 @@ import java.util.function.Predicate;
 /// 2. Then kubeadm's configuration, cluster-info, kubeconfigs and local proxies: from now on nobody
 ///    asks those that leave.
 public final class LeavingServers {
-  private static final Next HAPROXY =
-      Next.words(
-          "add the other API servers to /etc/haproxy/haproxy.cfg there, and restart the haproxy"
-              + " pod");
-
   private final BeforeAndAfter beforeAndAfter;
   private final ClusterState after;
 
@@ -188,20 +182,36 @@ public final class LeavingServers {
                 before));
   }
 
+  /// A control plane's haproxy has learned of it before ({@link ApiFronts}).
   private Optional<Step> proxy(
       StepList steps, String host, OnHost.Files files, Collection<Step> before) {
-    if (files.haproxy() || !namesLeavers(files)) {
+    boolean controlPlane =
+        Repairs.ownAddress(beforeAndAfter.spec(), after, host).isPresent() && files.haproxy();
+    if (controlPlane || !namesLeavers(files)) {
       return Optional.empty();
     }
     return Optional.of(
         steps.add(
             host,
-            new ControlPlaneAction.UpdateProxy(
-                new Proxies(
-                        beforeAndAfter.spec(), after, Models.ofNodes(Map.of()), Scope.everything())
-                    .servers(List.of())),
+            files.haproxy()
+                ? haproxy()
+                : new ControlPlaneAction.UpdateProxy(
+                    new Proxies(
+                            beforeAndAfter.spec(),
+                            after,
+                            Models.ofNodes(Map.of()),
+                            Scope.everything())
+                        .servers(List.of())),
             "its kubelet and kube-proxy reach the API through it",
             before));
+  }
+
+  private ControlPlaneAction haproxy() {
+    Map<String, String> servers = Proxies.named(beforeAndAfter.spec(), after, List.of());
+    Map<String, String> gone =
+        Proxies.named(beforeAndAfter.spec(), beforeAndAfter.before(), List.of());
+    gone.keySet().removeAll(servers.keySet());
+    return new ControlPlaneAction.HaproxyServers(servers, gone);
   }
 
   private boolean namesLeavers(OnHost.Files files) {
@@ -209,35 +219,8 @@ public final class LeavingServers {
         .anyMatch(server -> beforeAndAfter.names(HostPort.host(server)));
   }
 
-  /// Hosts whose local haproxy names those that leave, which kubegraft can't change.
-  private List<String> haproxies(Predicate<OnHost.Files> which) {
-    return beforeAndAfter.references().hosts().entrySet().stream()
-        .filter(host ->
-            host.getValue() instanceof OnHost.Files files
-                && files.haproxy()
-                && namesLeavers(files)
-                && which.test(files))
-        .map(Map.Entry::getKey)
-        .sorted()
-        .toList();
-  }
-
-  private boolean losesAll(OnHost.Files files) {
-    return files.upstreams().stream()
-        .allMatch(server -> beforeAndAfter.names(HostPort.host(server)));
-  }
-
   /// What a control plane that leaves must not be taken from before somebody has seen to it.
   public Optional<Obstacle> obstacle() {
-    List<String> cutOff = haproxies(this::losesAll);
-    if (!cutOff.isEmpty()) {
-      return Optional.of(
-          new Obstacle(
-              "the local haproxy of "
-                  + Many.names(cutOff)
-                  + " only knows API servers that are removed; kubegraft does not change it",
-              HAPROXY.thenApply()));
-    }
     return new EndpointName(beforeAndAfter).obstacle().or(this::kubeProxy);
   }
 
@@ -263,15 +246,6 @@ public final class LeavingServers {
   public List<Note> notes() {
     List<Note> notes = new ArrayList<>();
     new EndpointName(beforeAndAfter).note().ifPresent(notes::add);
-    List<String> haproxies = haproxies(_ -> true);
-    if (!haproxies.isEmpty()) {
-      notes.add(
-          new Note(
-              "the local haproxy of "
-                  + Many.names(haproxies)
-                  + " still names the removed control planes, and uses the others. Update"
-                  + " /etc/haproxy/haproxy.cfg afterwards, or run Kubespray's cluster.yml"));
-    }
     List<String> unread = unread();
     if (!unread.isEmpty()) {
       notes.add(

@@ -5,14 +5,15 @@ import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Static pods that somebody has put on a control plane, such as kube-vip: a new one doesn't get
-/// them, for their manifests name the host, and two hosts may want the same address.
+/// Static pods that somebody has put on a control plane: a new one doesn't get them, for their
+/// manifests may name the host.
 public final class OtherPods {
   /// kubeadm's own, and Kubespray's local proxies, which are dealt with.
   private static final Pattern KNOWN =
@@ -21,7 +22,9 @@ public final class OtherPods {
 
   private OtherPods() {}
 
-  public static Optional<Note> note(List<Graft> grafts, ClusterState state) {
+  /// @param shared names of those that new control planes get a part of
+  public static Optional<Note> note(
+      List<Graft> grafts, ClusterState state, Collection<String> shared) {
     List<Graft> controlPlanes = grafts.stream().filter(Graft::becomesControlPlane).toList();
     List<String> donors =
         controlPlanes.stream()
@@ -32,6 +35,7 @@ public final class OtherPods {
     String others =
         donors.stream()
             .flatMap(donor -> manifests(donor, state))
+            .filter(name -> !shared.contains(name.replaceFirst("\\.ya?ml$", "")))
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));

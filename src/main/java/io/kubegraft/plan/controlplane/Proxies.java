@@ -2,6 +2,7 @@ package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Graft;
@@ -10,6 +11,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Outdated;
+import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.role.ServerAddresses;
 import io.kubegraft.plan.step.ControlPlaneAction;
@@ -18,15 +20,15 @@ import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/// The nginx on each worker, through which its kubelet and kube-proxy reach the API servers. It
-/// learns of new ones as soon as they all are there, and before an old one is restarted.
+/// The nginx, or haproxy, on each worker, through which its kubelet and kube-proxy reach the API
+/// servers. It learns of new ones as soon as they all are there, and before an old one is
+/// restarted.
 public final class Proxies {
-  private static final String NGINX = "/etc/nginx/nginx.conf";
-  private static final String HAPROXY = "/etc/haproxy/haproxy.cfg";
   private static final int USUAL_PORT = 6443;
 
   private final ClusterSpec spec;
@@ -43,17 +45,17 @@ public final class Proxies {
 
   /// As a worker that was looked at shows.
   boolean areUsed() {
-    return workersHave(NGINX);
+    return workersHave(ProxyFiles::isNginx);
   }
 
   boolean areHaproxies() {
-    return workersHave(HAPROXY);
+    return workersHave(ProxyFiles::isHaproxy);
   }
 
-  private boolean workersHave(String path) {
+  private boolean workersHave(Predicate<NodeModel.ModelFile> which) {
     return Newcomers.liveWorkers(spec, state).stream()
         .flatMap(host -> Optional.ofNullable(models.nodes().get(host.name())).stream())
-        .anyMatch(model -> model.files().stream().anyMatch(file -> file.path().equals(path)));
+        .anyMatch(model -> model.files().stream().anyMatch(which));
   }
 
   /// @param newWorkers what each new worker's proxy waits for, by host; only those that have one
@@ -61,14 +63,18 @@ public final class Proxies {
   public List<Step> add(
       StepList steps, List<Graft> newControlPlanes, Step lastJoin, Map<String, Step> newWorkers) {
     Map<String, List<Step>> after = new TreeMap<>();
-    List<HostSpec> live = areUsed() ? Newcomers.liveWorkers(spec, state) : List.of();
+    boolean haproxies = areHaproxies();
+    List<HostSpec> live = areUsed() || haproxies ? Newcomers.liveWorkers(spec, state) : List.of();
     for (HostSpec host : live) {
       if (scope.covers(host.name()) && isReady(host)) {
         after.put(host.name(), List.of(lastJoin));
       }
     }
     newWorkers.forEach((host, step) -> after.put(host, List.of(lastJoin, step)));
-    ControlPlaneAction action = new ControlPlaneAction.UpdateProxy(servers(newControlPlanes));
+    ControlPlaneAction action =
+        haproxies
+            ? new ControlPlaneAction.HaproxyServers(named(spec, state, newControlPlanes))
+            : new ControlPlaneAction.UpdateProxy(servers(newControlPlanes));
     List<Step> added = new ArrayList<>();
     after.forEach((host, waits) -> {
       Step step =
@@ -91,7 +97,7 @@ public final class Proxies {
   /// @param lastJoin that it waits for
   public Optional<Step> mark(StepList steps, Step lastJoin) {
     List<String> nodes =
-        areUsed()
+        areUsed() || areHaproxies()
             ? Newcomers.liveWorkers(spec, state).stream()
                 .filter(host -> !(scope.covers(host.name()) && isReady(host)))
                 .map(HostSpec::nodeName)
@@ -112,14 +118,22 @@ public final class Proxies {
 
   /// host:port of all API servers that there will be, sorted.
   List<String> servers(List<Graft> newControlPlanes) {
-    TreeSet<String> servers = new TreeSet<>(ServerAddresses.live(spec, state));
-    newControlPlanes.forEach(
-        graft -> servers.add(HostPort.of(HostIdentities.address(graft.host()), port(graft))));
-    return List.copyOf(servers);
+    return named(spec, state, newControlPlanes).values().stream().distinct().sorted().toList();
+  }
+
+  /// The same, by the names of their nodes.
+  static NavigableMap<String, String> named(
+      ClusterSpec spec, ClusterState state, List<Graft> newControlPlanes) {
+    NavigableMap<String, String> servers = ServerAddresses.byNode(spec, state);
+    newControlPlanes.forEach(graft ->
+        servers.put(
+            graft.host().nodeName(),
+            HostPort.of(HostIdentities.address(graft.host()), port(graft, state))));
+    return servers;
   }
 
   /// A new API server listens where its donor's does.
-  private String port(Graft graft) {
+  private static String port(Graft graft, ClusterState state) {
     int port =
         graft
             .node()

@@ -67,8 +67,15 @@ public final class Repairs {
       switch (place) {
         case Place.Service(String host, String unit, boolean running) ->
             add(steps, added, host, new Action.EnableService(unit, running), why);
-        case Place.LocalProxy(String host) when isNginx(host) ->
-            add(steps, added, host, new ControlPlaneAction.UpdateProxy(servers()), why);
+        case Place.LocalProxy(String host) ->
+            add(
+                steps,
+                added,
+                host,
+                isHaproxy(host)
+                    ? new ControlPlaneAction.HaproxyServers(Proxies.named(spec, state, List.of()))
+                    : new ControlPlaneAction.UpdateProxy(servers()),
+                why);
         case Place.EtcdEnv(String host) ->
             add(steps, added, host, new EtcdAction.PeerList(EtcdHosts.peerList(state)), why);
         case Place.Kubeconfig(String host, String path) ->
@@ -80,12 +87,8 @@ public final class Repairs {
                 state.api().coordinator(),
                 new ControlPlaneAction.ClusterInfo("https://" + Endpoint.forJoining(spec, state)),
                 why);
-        // Haproxies are named by a note, the others by their own steps.
-        case Place.LocalProxy _,
-            Place.ClusterInfo _,
-            Place.ApiServer _,
-            Place.KubeadmConfig _,
-            Place.Outdated _ -> {}
+        // They have steps of their own.
+        case Place.ClusterInfo _, Place.ApiServer _, Place.KubeadmConfig _, Place.Outdated _ -> {}
       }
     });
     kubeconfigs.forEach((host, servers) ->
@@ -112,8 +115,7 @@ public final class Repairs {
   private Optional<Step> settled(StepList steps, List<Step> added) {
     return Outdated.unmark(
         spec.hosts().stream()
-            .filter(host ->
-                found.hosts().get(host.name()) instanceof OnHost.Files files && !files.haproxy())
+            .filter(host -> found.hosts().get(host.name()) instanceof OnHost.Files)
             .map(HostSpec::nodeName)
             .toList(),
         state,
@@ -122,8 +124,8 @@ public final class Repairs {
         added);
   }
 
-  private boolean isNginx(String host) {
-    return found.hosts().get(host) instanceof OnHost.Files files && !files.haproxy();
+  private boolean isHaproxy(String host) {
+    return found.hosts().get(host) instanceof OnHost.Files files && files.haproxy();
   }
 
   private List<String> servers() {
@@ -157,24 +159,6 @@ public final class Repairs {
   /// What is off and not put right by this plan.
   public List<Note> notes() {
     List<Note> notes = new ArrayList<>();
-    List<String> haproxies =
-        drifts.keySet().stream()
-            .flatMap(place ->
-                place instanceof Place.LocalProxy(String host) && !isNginx(host)
-                    ? java.util.stream.Stream.of(host)
-                    : java.util.stream.Stream.empty())
-            .sorted()
-            .toList();
-    if (!haproxies.isEmpty()) {
-      notes.add(
-          new Note(
-              "the local haproxy of "
-                  + Many.names(haproxies)
-                  + " does not list the live control planes, and this version does not change it:"
-                  + " set the servers in /etc/haproxy/haproxy.cfg to "
-                  + String.join(", ", servers())
-                  + " and restart the haproxy pod"));
-    }
     Map<String, List<String>> unread = new TreeMap<>();
     found
         .hosts()

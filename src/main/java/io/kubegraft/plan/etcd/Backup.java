@@ -11,8 +11,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// The snapshot before etcd's membership changes.
-final class Backup {
+/// The snapshot before etcd's membership changes, or the API servers that write to it do.
+public final class Backup {
   private static final String FOLDER = "/var/backups/kubegraft";
   private static final int KEPT = 5;
 
@@ -28,6 +28,17 @@ final class Backup {
         "a backup before members are added; taken after the hosts of all new members passed their"
             + " checks",
         checked);
+  }
+
+  /// @param after what must be there before the control planes are touched
+  public static Optional<Step> beforeUpgrading(
+      StepList steps, ClusterSpec spec, ClusterState state, Collection<Step> after) {
+    return add(
+        steps,
+        spec,
+        state,
+        "a newer API server may store what an older one does not understand",
+        after);
   }
 
   /// Taken from the first by name of those that are well. Not from the leader: another one may lead

@@ -2,8 +2,11 @@ package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Addresses;
+import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.role.HostsLines;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +20,35 @@ public final class BalancerNames {
   private BalancerNames() {}
 
   /// Lines of the donor's /etc/hosts, `address name…`, with the names under which the API is asked
-  /// and no others.
-  public static List<String> lines(NodeModel donor, ClusterState state) {
+  /// and no others. A name by which each host means itself leads to an API server that answers
+  /// until the newcomer has joined ({@link #own}).
+  public static List<String> lines(NodeModel donor, ClusterSpec spec, ClusterState state) {
+    return all(donor, state).stream()
+        .map(line ->
+            isOwn(line)
+                ? HostPort.host(Endpoint.coordinator(spec, state))
+                    + line.substring(line.indexOf(' '))
+                : line)
+        .distinct()
+        .toList();
+  }
+
+  /// Names under which the API is asked on the host itself: at its own API server, or at a local
+  /// proxy.
+  public static List<String> own(NodeModel donor, ClusterState state) {
+    return all(donor, state).stream()
+        .filter(BalancerNames::isOwn)
+        .flatMap(line -> Arrays.stream(line.split(" ")).skip(1))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static boolean isOwn(String line) {
+    return line.startsWith("127.") || line.startsWith("::1 ");
+  }
+
+  private static List<String> all(NodeModel donor, ClusterState state) {
     Set<String> names = new TreeSet<>();
     state.settings().controlPlaneEndpoint().map(HostPort::host).ifPresent(names::add);
     names.add(HostPort.hostOfUrl(donor.kubeletServer()));
@@ -43,10 +73,8 @@ public final class BalancerNames {
   /// have none.
   public static Optional<String> byAddress(String endpoint, List<String> lines) {
     String name = HostPort.host(endpoint);
-    return lines.stream()
-        .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+")))
-        .filter(words -> words.stream().skip(1).anyMatch(name::equals))
-        .map(words -> HostPort.of(words.getFirst(), HostPort.port(endpoint)))
+    return HostsLines.addresses(name, lines).stream()
+        .map(address -> HostPort.of(address, HostPort.port(endpoint)))
         .findFirst();
   }
 }

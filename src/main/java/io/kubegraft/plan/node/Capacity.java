@@ -6,7 +6,9 @@ import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Resources;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,7 @@ public final class Capacity {
   public static List<PodInfo> without(
       Occupancy occupancy, ClusterState state, Set<String> leaving) {
     List<Place> places = places(occupancy, state, leaving);
-    return again(occupancy, leaving).stream()
+    return again(occupancy.pods(), leaving).stream()
         .filter(pod -> !isTied(pod, state, leaving))
         .sorted(
             Comparator.comparingLong((PodInfo pod) -> pod.needs().memory())
@@ -42,14 +44,51 @@ public final class Capacity {
         .toList();
   }
 
+  /// The same for groups of nodes that are away one after the other, each of which comes back
+  /// before the next one leaves.
+  ///
+  /// @return for each group the pods for which there is no room meanwhile
+  public static List<List<PodInfo>> withoutEach(
+      Occupancy occupancy, ClusterState state, List<Set<String>> groups) {
+    List<Place> places =
+        places(occupancy, state, Set.of()).stream()
+            .sorted(Comparator.comparingLong((Place place) -> place.free.memory()).reversed())
+            .toList();
+    List<List<PodInfo>> without = new ArrayList<>();
+    for (Set<String> group : groups) {
+      Map<Place, Resources> before = new HashMap<>();
+      List<PodInfo> homeless = new ArrayList<>();
+      for (PodInfo pod :
+          again(group.stream().flatMap(node -> occupancy.on(node).stream()).toList(), group)) {
+        Optional<Place> place =
+            places.stream()
+                .filter(each -> !group.contains(each.node.name()))
+                .filter(each -> each.free.holds(pod.needs()) && each.mayRun(pod))
+                .findFirst();
+        place.ifPresent(found -> {
+          before.putIfAbsent(found, found.free);
+          found.free = found.free.minus(pod.needs());
+        });
+        if (place.isEmpty() && !isTied(pod, state, group)) {
+          homeless.add(pod);
+        }
+      }
+      before.forEach((place, free) -> place.free = free);
+      without.add(homeless);
+    }
+    return without;
+  }
+
   /// Pods whose controllers make them anew, which no node that stays may run: they name those that
   /// leave.
   public static List<PodInfo> tied(Occupancy occupancy, ClusterState state, Set<String> leaving) {
-    return again(occupancy, leaving).stream().filter(pod -> isTied(pod, state, leaving)).toList();
+    return again(occupancy.pods(), leaving).stream()
+        .filter(pod -> isTied(pod, state, leaving))
+        .toList();
   }
 
-  private static List<PodInfo> again(Occupancy occupancy, Set<String> leaving) {
-    return Evictions.leaving(occupancy.pods()).stream()
+  private static List<PodInfo> again(Collection<PodInfo> pods, Set<String> leaving) {
+    return Evictions.leaving(pods).stream()
         .filter(pod -> leaving.contains(pod.node()) && !pod.ended())
         .filter(pod -> pod.owner().filter(by -> ANYWHERE.contains(by.kind())).isPresent())
         .toList();

@@ -2,9 +2,13 @@ package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +58,22 @@ public final class Evictions {
               "--delete-emptydir-data"));
     }
     return objections;
+  }
+
+  /// A host whose pods may not go, with the options that let them.
+  public static Optional<LeftOut> heldBack(
+      String host, Collection<PodInfo> onNode, Eviction eviction) {
+    List<Objection> objections = objections(onNode, eviction);
+    return objections.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new LeftOut(
+                host,
+                Code.DRAIN,
+                objections.stream().map(Objection::inWords).collect(Collectors.joining("\n")),
+                Next.applyWith(
+                        objections.stream().map(Objection::option).collect(Collectors.joining(" ")))
+                    .as("if that is what you want")));
   }
 
   private static String names(Stream<PodInfo> pods) {

@@ -7,6 +7,7 @@ import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.NodeToBe;
+import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.role.ServerAddresses;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.plan.step.Note;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 /// @param model what it has of the control plane, as if a worker had it
 /// @param proxy what it has that the control plane has not; empty where it needs none
 public record FirstWorker(NodeModel model, Optional<LocalProxy> proxy) {
-  private static final String HAPROXY = "/etc/haproxy/haproxy.cfg";
   private static final String SCHEME = "https://";
 
   /// etcd's CA among those that the host trusts, and kubectl's completion.
@@ -55,7 +55,9 @@ public record FirstWorker(NodeModel model, Optional<LocalProxy> proxy) {
     String server = server(own, state);
     boolean proxied = HostPort.hostOfUrl(server).equals("localhost");
     Optional<LocalProxy> proxy =
-        proxied && !has(donor, LocalProxy.CONFIGURATION) && !has(donor, HAPROXY)
+        proxied
+                && !has(donor, LocalProxy.CONFIGURATION)
+                && donor.files().stream().noneMatch(ProxyFiles::isHaproxy)
             ? Optional.of(
                 new LocalProxy(
                     ServerAddresses.live(spec, state),

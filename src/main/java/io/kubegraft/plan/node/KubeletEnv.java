@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The file from which the kubelet's unit takes an operator's flags, read as systemd reads it:
@@ -39,6 +40,12 @@ public record KubeletEnv(String text, String unit) {
 
   private static final Pattern OURS =
       Pattern.compile("(?:\\s*--(?:node-labels|register-with-taints)=[^\\s\"']*)+\\s*$");
+
+  /// What kubeadm writes by itself on each host, and what is true of one node only.
+  private static final Pattern NOT_PASSED_ON =
+      Pattern.compile(
+          "--(container-runtime(-endpoint)?|pod-infra-container-image|network-plugin"
+              + "|register-with-taints|node-labels|provider-id)\\b.*");
 
   /// Whether it is such a file.
   public static boolean isAt(String path) {
@@ -88,6 +95,24 @@ public record KubeletEnv(String text, String unit) {
     return set.containsKey(name) ? times == 1 : times == 0 && !unit.contains(name + "=");
   }
 
+  /// The same with the flags that the donor got when it joined (`kubeletExtraArgs`). They stand in
+  /// kubeadm-flags.env, which `kubeadm join` writes anew on a newcomer. They come first, as there.
+  public KubeletEnv withKubeadms(String flags) {
+    String passed =
+        Stream.of(flags.strip().split("\\s+(?=--)"))
+            .filter(flag -> flag.startsWith("--") && !NOT_PASSED_ON.matcher(flag).matches())
+            .collect(Collectors.joining(" "));
+    Optional<String> carrier = carrier();
+    if (passed.isEmpty() || carrier.isEmpty()) {
+      return this;
+    }
+    return new KubeletEnv(
+        Optional.ofNullable(assignments().get(carrier.get()))
+            .map(value -> replaced(value, (passed + " " + value.inner()).strip()))
+            .orElseGet(() -> with(carrier.get(), passed)),
+        unit);
+  }
+
   /// The name that its node is told to have; without one it is the host's own.
   public Optional<String> nodeName() {
     return flag("hostname-override");
@@ -132,9 +157,12 @@ public record KubeletEnv(String text, String unit) {
     if (same) {
       return text;
     }
+    return replaced(value, flags.isEmpty() ? inner : inner.isBlank() ? flags : inner + " " + flags);
+  }
+
+  private String replaced(Value value, String inner) {
     String quote = value.quote().isEmpty() ? "\"" : value.quote();
-    String joined = flags.isEmpty() ? inner : inner.isBlank() ? flags : inner + " " + flags;
-    return text.substring(0, value.start()) + quote + joined + quote + text.substring(value.end());
+    return text.substring(0, value.start()) + quote + inner + quote + text.substring(value.end());
   }
 
   private static String flags(Map<String, String> labels, List<String> taints) {

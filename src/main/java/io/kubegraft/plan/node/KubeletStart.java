@@ -20,7 +20,9 @@ public final class KubeletStart {
   /// What keeps it from that.
   public static Optional<LeftOut> trouble(
       HostSpec host, HostFacts facts, HostSpec donor, NodeModel model, Identity to) {
-    KubeletEnv env = new KubeletEnv(model.kubelet().env(), model.kubelet().unit());
+    KubeletEnv env =
+        new KubeletEnv(model.kubelet().env(), model.kubelet().unit())
+            .withKubeadms(model.kubelet().kubeadmFlags());
     if (env.carrier().isEmpty()) {
       return Optional.of(
           new LeftOut(

@@ -4,12 +4,12 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.HostState;
 import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.Occupancy.Budget;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// What happens to the pods, the Node objects and the hosts of those that leave.
@@ -66,7 +65,7 @@ public final class LeavingNodes {
                 "the nodes that stay have no room for "
                     + (without.size() == 1 ? "1 pod" : without.size() + " pods")
                     + ": "
-                    + Many.names(workloads(without)),
+                    + Many.names(PodInfo.workloads(without)),
                 Next.words("add a node, or remove fewer at once")
                     .then(
                         Next.applyWith("--accept-pending")
@@ -74,10 +73,10 @@ public final class LeavingNodes {
   }
 
   /// Why pods of a node may not go without being asked for.
-  public List<Evictions.Objection> objections(RemovedHost leaver) {
+  public Optional<LeftOut> heldBack(RemovedHost leaver) {
     return leaver.node().isEmpty()
-        ? List.of()
-        : Evictions.objections(occupancy.on(leaver.nodeName()), leavers.eviction());
+        ? Optional.empty()
+        : Evictions.heldBack(leaver.host(), occupancy.on(leaver.nodeName()), leavers.eviction());
   }
 
   /// Whether Kubernetes has left something on its host.
@@ -128,7 +127,7 @@ public final class LeavingNodes {
               new RemovalAction.Drain(leaver.nodeName(), leavers.eviction()),
               pods.isEmpty()
                   ? Disruption.none()
-                  : new Disruption.Evicts(workloads(pods), leaver.host()),
+                  : new Disruption.Evicts(PodInfo.workloads(pods), leaver.host()),
               "controllers create the pods again on other nodes; PodDisruptionBudgets are"
                   + " respected",
               cordoned));
@@ -180,15 +179,7 @@ public final class LeavingNodes {
             .filter(pod -> !pod.ended())
             .map(PodInfo::fullName)
             .collect(Collectors.toSet());
-    List<Note> notes = new ArrayList<>();
-    occupancy.budgets().stream()
-        .filter(budget -> budget.allowed() == 0)
-        .filter(budget -> budget.pods().stream().anyMatch(moving::contains))
-        .map(budget -> new Note(budget.inWords() + ": the drain waits until it does"))
-        .forEach(notes::add);
-    if (!leavers.offline()) {
-      severalBudgets(moving).ifPresent(notes::add);
-    }
+    List<Note> notes = new ArrayList<>(HoldingBudgets.notes(occupancy, moving, leavers.offline()));
     List<PodInfo> tied =
         Capacity.tied(
             occupancy,
@@ -198,45 +189,10 @@ public final class LeavingNodes {
       notes.add(
           new Note(
               "no other node may run "
-                  + Many.names(workloads(tied))
+                  + Many.names(PodInfo.workloads(tied))
                   + ": the node that leaves is named in the pods' nodeSelector or affinity. Their"
                   + " next pods stay Pending until you change that"));
     }
     return notes;
-  }
-
-  /// The API never evicts a pod that two budgets cover: waiting does not help.
-  private Optional<Note> severalBudgets(Set<String> moving) {
-    Map<String, List<String>> budgets = new TreeMap<>();
-    for (Budget budget : occupancy.budgets()) {
-      for (String pod : budget.pods()) {
-        if (moving.contains(pod)) {
-          budgets.computeIfAbsent(pod, _ -> new ArrayList<>()).add(budget.fullName());
-        }
-      }
-    }
-    budgets.values().removeIf(names -> names.size() < 2);
-    return budgets.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Note(
-                "Kubernetes evicts no pod that more than one PodDisruptionBudget covers, and the"
-                    + " drain would wait in vain: "
-                    + Many.names(
-                        budgets.entrySet().stream()
-                            .map(pod ->
-                                pod.getKey() + " (" + String.join(" and ", pod.getValue()) + ")")
-                            .toList())
-                    + ". Before you remove the node, delete all but one of them (kubectl -n"
-                    + " NAMESPACE delete poddisruptionbudget NAME), or change their selectors"));
-  }
-
-  /// `default/web (2)`, in order.
-  private static List<String> workloads(List<PodInfo> pods) {
-    Map<String, Integer> counts = new TreeMap<>();
-    pods.forEach(pod -> counts.merge(pod.workload(), 1, Integer::sum));
-    return counts.entrySet().stream()
-        .map(each -> each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + ")"))
-        .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.kubegraft.plan.node;
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.plan.step.MadeFile;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,9 @@ import java.util.stream.Collectors;
 /// @param port at which it listens on 127.0.0.1
 /// @param both whether it listens on ::1, too
 public record LocalProxy(List<String> servers, String port, boolean both, String image) {
-  static final String CONFIGURATION = "/etc/nginx/nginx.conf";
-  static final String MANIFEST = "/etc/kubernetes/manifests/nginx-proxy.yml";
+  public static final String CONFIGURATION = "/etc/nginx/nginx.conf";
+
+  public static final String MANIFEST = "/etc/kubernetes/manifests/nginx-proxy.yml";
 
   /// Kubespray's in v2.31. Older ones had older ones; any will do.
   private static final String USUAL_IMAGE = "docker.io/library/nginx:1.28.2-alpine";
@@ -32,16 +34,20 @@ public record LocalProxy(List<String> servers, String port, boolean both, String
   /// registry the site uses. Its tags have ended in `-alpine` since 2.20.
   ///
   /// @param images that a host has
-  static String image(List<String> images) {
+  public static String image(Collection<String> images) {
+    return found(images).orElse(USUAL_IMAGE);
+  }
+
+  /// One of these that will do.
+  public static Optional<String> found(Collection<String> images) {
     return images.stream()
         .filter(image -> image.contains(REPOSITORY))
         .max(
             Comparator.comparing((String image) -> image.endsWith("-alpine"))
-                .thenComparing(Comparator.naturalOrder()))
-        .orElse(USUAL_IMAGE);
+                .thenComparing(Comparator.naturalOrder()));
   }
 
-  List<MadeFile> files() {
+  public List<MadeFile> files() {
     return List.of(
         new MadeFile(file("/etc/nginx", ModelFile.Kind.FOLDER, "700", ""), ""),
         made(CONFIGURATION, "755", configuration()),

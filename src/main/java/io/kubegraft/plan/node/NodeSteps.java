@@ -5,13 +5,16 @@ import io.kubegraft.cluster.DaemonSet;
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.OwnedPackage;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.role.ControlPlaneTaints;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.Graft;
+import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.NodeToBe;
+import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.plan.step.Note;
@@ -77,13 +80,18 @@ public final class NodeSteps {
         .findFirst();
   }
 
-  public Optional<Step> packages(StepList steps, Step prepare) {
-    return model.packages().isEmpty()
+  /// @param more versions by name, that it needs beyond a node's
+  public Optional<Step> packages(StepList steps, Map<String, String> more, Step prepare) {
+    Map<String, String> packages = new TreeMap<>(more);
+    packages.putAll(model.packages());
+    return packages.isEmpty()
         ? Optional.empty()
         : Optional.of(
             steps.add(
                 host.name(),
-                new Action.InstallPackages(model.packages()),
+                new Action.InstallPackages(
+                    packages,
+                    installed().filter(OwnedPackage::held).map(OwnedPackage::name).toList()),
                 "the donor has these packages installed",
                 List.of(prepare)));
   }
@@ -103,9 +111,10 @@ public final class NodeSteps {
                         .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
                         .map(MadeFile::planned))
                 .toList(),
-            BalancerNames.lines(model, state),
+            BalancerNames.lines(model, spec, state),
             first.isPresent(),
-            made()),
+            made(),
+            installed().flatMap(it -> it.files().stream()).toList()),
         (first.isPresent() ? "there is no Ready worker; " : "")
             + donor.name()
             + " is a Ready "
@@ -113,6 +122,11 @@ public final class NodeSteps {
             + " with the same architecture"
             + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
         List.of(before));
+  }
+
+  /// Packages that bring what would be copied otherwise.
+  private Stream<OwnedPackage> installed() {
+    return model.settings().owned().stream().filter(it -> model.packages().containsKey(it.name()));
   }
 
   /// What the host is held against, of the donor.
@@ -125,12 +139,13 @@ public final class NodeSteps {
     return first.map(FirstWorker::made).orElse(List.of());
   }
 
-  /// Whether the node reaches the API servers through an nginx of its own.
-  public boolean hasNginx() {
+  /// Whether the node reaches the API servers through an nginx or a haproxy of its own.
+  public boolean hasLocalProxy() {
     return first
         .map(FirstWorker::hasNginx)
         .orElseGet(() ->
-            model.files().stream().anyMatch(file -> file.path().equals(LocalProxy.CONFIGURATION)));
+            model.files().stream()
+                .anyMatch(file -> ProxyFiles.isNginx(file) || ProxyFiles.isHaproxy(file)));
   }
 
   public Step runtime(StepList steps, Step files) {
@@ -178,6 +193,18 @@ public final class NodeSteps {
   }
 
   public Step kubelet(StepList steps, Collection<Step> after) {
+    List<String> own = BalancerNames.own(model, state);
+    Collection<Step> before =
+        own.isEmpty()
+            ? after
+            : List.of(
+                steps.add(
+                    host.name(),
+                    new Action.OwnName(own, HostPort.port(Endpoint.coordinator(spec, state))),
+                    "as on "
+                        + donor.name()
+                        + "; until it had joined, the name led to another host's API server",
+                    after));
     String server = first.isPresent() ? model.kubeletServer() : node.own(model.kubeletServer());
     return steps.add(
         host.name(),
@@ -190,7 +217,7 @@ public final class NodeSteps {
                     + (model.kubeletServer().equals(server)
                         ? " it uses this address"
                         : " it uses the node's own API server")),
-        after);
+        before);
   }
 
   /// What is done to the host last; nothing where the donor shows none of it.

@@ -9,9 +9,7 @@ import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Why one of the hosts that are to leave can't do so now; the others go on.
@@ -110,21 +108,7 @@ public final class RemovalCheck {
               "its files are not touched: " + keeps.get(),
               Next.kubegraft("check " + leaver.host())));
     }
-    List<Evictions.Objection> objections = nodes.objections(leaver);
-    return objections.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new LeftOut(
-                leaver.host(),
-                Code.DRAIN,
-                objections.stream()
-                    .map(Evictions.Objection::inWords)
-                    .collect(Collectors.joining("\n")),
-                Next.applyWith(
-                        objections.stream()
-                            .map(Evictions.Objection::option)
-                            .collect(Collectors.joining(" ")))
-                    .as("if that is what you want")));
+    return nodes.heldBack(leaver);
   }
 
   private static Next offline() {

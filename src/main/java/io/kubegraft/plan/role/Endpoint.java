@@ -19,6 +19,11 @@ public final class Endpoint {
     if (balancer.isPresent()) {
       return balancer.get();
     }
+    return coordinator(spec, state);
+  }
+
+  /// host:port of the API server that answers now.
+  public static String coordinator(ClusterSpec spec, ClusterState state) {
     Optional<String> configured = state.settings().controlPlaneEndpoint();
     String port = configured.map(HostPort::port).orElse("6443");
     return advertised(spec, state)
@@ -39,7 +44,7 @@ public final class Endpoint {
         .findFirst();
   }
 
-  /// host:port of the API server that answers now.
+  /// The same as the API knows its node.
   static Optional<String> ofCoordinator(ClusterSpec spec, ClusterState state, String port) {
     return spec.host(state.api().coordinator())
         .flatMap(host -> state.node(host.nodeName()))

@@ -3,17 +3,32 @@ package io.kubegraft.plan.role;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.cluster.EtcdModel;
 import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.OwnedPackage;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// What newcomers are modelled on, by inventory name of the host that it was read from.
 ///
+/// @param available packages (`name=version`) that a newcomer can get, by its inventory name
 /// @param troubles why a host could not be read, by inventory name
 public record Models(
     Map<String, NodeModel> nodes,
     Map<String, ControlPlaneModel> controlPlanes,
     Map<String, EtcdModel> etcd,
+    Map<String, Set<String>> available,
     Map<String, String> troubles) {
+  /// Where nobody was asked for packages.
+  public Models(
+      Map<String, NodeModel> nodes,
+      Map<String, ControlPlaneModel> controlPlanes,
+      Map<String, EtcdModel> etcd,
+      Map<String, String> troubles) {
+    this(nodes, controlPlanes, etcd, Map.of(), troubles);
+  }
+
   public Models {
+    available = Map.copyOf(available);
     nodes = Map.copyOf(nodes);
     controlPlanes = Map.copyOf(controlPlanes);
     etcd = Map.copyOf(etcd);
@@ -22,6 +37,21 @@ public record Models(
 
   public static Models ofNodes(Map<String, NodeModel> nodes) {
     return new Models(nodes, Map.of(), Map.of(), Map.of());
+  }
+
+  /// The same, with what newcomers can get.
+  public Models having(Map<String, Set<String>> packages) {
+    return new Models(nodes, controlPlanes, etcd, packages, troubles);
+  }
+
+  /// A donor as a newcomer is modelled on it: its programs are installed where the newcomer can get
+  /// all of their packages in the same versions, else copied.
+  public NodeModel as(NodeModel donor, String newcomer) {
+    List<OwnedPackage> owned = donor.settings().owned();
+    Set<String> there = available.getOrDefault(newcomer, Set.of());
+    return !owned.isEmpty() && owned.stream().allMatch(it -> there.contains(it.nameAndVersion()))
+        ? donor.installed()
+        : donor;
   }
 
   /// Why a host has not told, for a sentence.

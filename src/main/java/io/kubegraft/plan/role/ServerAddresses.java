@@ -5,7 +5,9 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Where other nodes reach the API servers, as their local proxies have it.
 public final class ServerAddresses {
@@ -15,12 +17,17 @@ public final class ServerAddresses {
 
   /// host:port of those in service, sorted.
   public static List<String> live(ClusterSpec spec, ClusterState state) {
-    return state.nodes().stream()
+    return byNode(spec, state).values().stream().distinct().sorted().toList();
+  }
+
+  /// The same, by the names of their nodes.
+  public static NavigableMap<String, String> byNode(ClusterSpec spec, ClusterState state) {
+    NavigableMap<String, String> servers = new TreeMap<>();
+    state.nodes().stream()
         .filter(node -> node.controlPlane() && !Grafting.isUnfinished(node))
-        .flatMap(node -> of(node, spec, state).stream())
-        .distinct()
-        .sorted()
-        .toList();
+        .forEach(
+            node -> of(node, spec, state).ifPresent(server -> servers.put(node.name(), server)));
+    return servers;
   }
 
   private static Optional<String> of(Node node, ClusterSpec spec, ClusterState state) {

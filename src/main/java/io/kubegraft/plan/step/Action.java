@@ -2,6 +2,7 @@ package io.kubegraft.plan.step;
 
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
+import io.kubegraft.problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,13 @@ public sealed interface Action
         Action.VerifyNode,
         Action.RequestServing,
         Action.EnableService,
+        Action.OwnName,
+        Action.AddLocalProxy,
         ControlPlaneAction,
         EtcdAction,
         RecoveryAction,
-        RemovalAction {
+        RemovalAction,
+        UpgradeAction {
   /// One word for ids and events.
   String kind();
 
@@ -45,9 +49,13 @@ public sealed interface Action
           ControlPlaneAction.Balancer _,
           ControlPlaneAction.FollowEndpoint _,
           ControlPlaneAction.KubeProxy _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.KeepalivedPeers _,
           EtcdAction.Snapshot _,
           ControlPlaneAction.MarkOutdated _,
           EnableService _,
+          OwnName _,
+          AddLocalProxy _,
           RequestServing _ ->
           true;
       case Prepare _,
@@ -67,10 +75,26 @@ public sealed interface Action
           EtcdAction.TakeBack _,
           ControlPlaneAction.CopyShared _,
           ControlPlaneAction.JoinControlPlane _,
+          ControlPlaneAction.ShareAddress _,
           RecoveryAction _,
-          RemovalAction _ ->
+          RemovalAction _,
+          UpgradeAction _ ->
           false;
     };
+  }
+
+  /// Whether, if it fails in this way, only its own host is set aside: those that wait for their
+  /// turn after it go on.
+  default boolean setsAside(Code failure) {
+    return false;
+  }
+
+  /// Whether it waits for other hosts only because not all may be away at once: then it goes on
+  /// after one that was set aside.
+  ///
+  /// @param ofSameHost whether that is its own host
+  default boolean takesTurn(boolean ofSameHost) {
+    return false;
   }
 
   default String headline() {
@@ -132,8 +156,16 @@ public sealed interface Action
   }
 
   /// Installs what the donor's package manager installed there, at the same versions.
-  record InstallPackages(Map<String, String> packages) implements Action {
+  ///
+  /// @param packages versions by name; empty where the one of the host's own system will do
+  /// @param held those of them that stay at their version from then on
+  record InstallPackages(Map<String, String> packages, List<String> held) implements Action {
+    public InstallPackages(Map<String, String> packages) {
+      this(packages, List.of());
+    }
+
     public InstallPackages {
+      held = List.copyOf(held);
       packages = Map.copyOf(packages);
     }
 
@@ -146,9 +178,10 @@ public sealed interface Action
     public String inWords() {
       return "install "
           + packages.entrySet().stream()
-              .map(entry -> entry.getKey() + " " + entry.getValue())
+              .map(entry -> (entry.getKey() + " " + entry.getValue()).strip())
               .sorted()
-              .collect(Collectors.joining(", "));
+              .collect(Collectors.joining(", "))
+          + (held.isEmpty() ? "" : "; hold " + String.join(", ", held));
     }
   }
 
@@ -160,6 +193,7 @@ public sealed interface Action
   /// @param hostsLines lines for its /etc/hosts, `address name…`
   /// @param firstWorker whether the donor is a control plane and the newcomer a worker
   /// @param made what of the files the donor hasn't
+  /// @param installed paths of what the donor has and packages bring
   record CopyNodeFiles(
       String donor,
       Identity from,
@@ -169,7 +203,8 @@ public sealed interface Action
       List<PlannedFile> files,
       List<String> hostsLines,
       boolean firstWorker,
-      List<MadeFile> made)
+      List<MadeFile> made,
+      List<String> installed)
       implements Action {
     public CopyNodeFiles(
         String donor,
@@ -179,11 +214,12 @@ public sealed interface Action
         List<String> taints,
         List<PlannedFile> files,
         List<String> hostsLines) {
-      this(donor, from, to, labels, taints, files, hostsLines, false, List.of());
+      this(donor, from, to, labels, taints, files, hostsLines, false, List.of(), List.of());
     }
 
     public CopyNodeFiles {
       made = List.copyOf(made);
+      installed = List.copyOf(installed);
       files = List.copyOf(files);
       hostsLines = List.copyOf(hostsLines);
       labels = Map.copyOf(labels);
@@ -482,6 +518,63 @@ public sealed interface Action
     /// Whether its pod need not be ready there.
     public boolean spares(String daemonSet) {
       return broken.contains(daemonSet) || accepted.contains(daemonSet);
+    }
+  }
+
+  /// Lets names of the API lead to the host itself, in /etc/hosts: its own API server answers
+  /// there, or its local proxy.
+  ///
+  /// @param port at which it must answer before
+  record OwnName(List<String> names, String port) implements Action {
+    public OwnName {
+      names = List.copyOf(names);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(new PlannedFile("/etc/hosts", "kubegraft", "127.0.0.1 " + inLine(), 0));
+    }
+
+    private String inLine() {
+      return String.join(" ", names);
+    }
+
+    @Override
+    public String kind() {
+      return "own-name";
+    }
+
+    @Override
+    public String inWords() {
+      return "let " + inLine() + " lead to the host itself, in /etc/hosts";
+    }
+  }
+
+  /// Gives a node an nginx of its own that leads to all API servers.
+  ///
+  /// @param servers host:port, sorted
+  /// @param port at which it listens on 127.0.0.1
+  /// @param image that it runs
+  record AddLocalProxy(List<String> servers, String port, String image) implements Action {
+    public AddLocalProxy {
+      servers = List.copyOf(servers);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(
+          PlannedFile.made("/etc/nginx/nginx.conf", "kubegraft"),
+          PlannedFile.made("/etc/kubernetes/manifests/nginx-proxy.yml", "kubegraft"));
+    }
+
+    @Override
+    public String kind() {
+      return "local-proxy";
+    }
+
+    @Override
+    public String inWords() {
+      return "start an nginx at 127.0.0.1:" + port + " that leads to " + String.join(", ", servers);
     }
   }
 

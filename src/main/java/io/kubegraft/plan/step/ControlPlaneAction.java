@@ -2,6 +2,7 @@ package io.kubegraft.plan.step;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -431,6 +432,134 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public String inWords() {
       return "point nginx-proxy to " + String.join(", ", servers);
+    }
+  }
+
+  /// Leads a host's haproxy to the API servers.
+  ///
+  /// @param servers host:port by name
+  /// @param former those that it may lead to until now, in the same way
+  record HaproxyServers(Map<String, String> servers, Map<String, String> former)
+      implements ControlPlaneAction {
+    public HaproxyServers {
+      servers = Map.copyOf(servers);
+      former = Map.copyOf(former);
+    }
+
+    public HaproxyServers(Map<String, String> servers) {
+      this(servers, Map.of());
+    }
+
+    /// All by which its configuration shows what of it is for the API.
+    public Map<String, String> known() {
+      Map<String, String> all = new HashMap<>(former);
+      all.putAll(servers);
+      return all;
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(
+          new PlannedFile("/etc/haproxy/haproxy.cfg", "kubegraft", "the list of API servers", 0));
+    }
+
+    @Override
+    public String kind() {
+      return "haproxy";
+    }
+
+    @Override
+    public String inWords() {
+      return "point haproxy to "
+          + servers.values().stream().sorted().collect(Collectors.joining(", "));
+    }
+  }
+
+  /// Tells a host's keepalived of its peers, where it has a list of them.
+  ///
+  /// @param peers addresses that the list must have, its own left out
+  /// @param gone addresses that it must not have
+  record KeepalivedPeers(List<String> peers, List<String> gone) implements ControlPlaneAction {
+    public KeepalivedPeers {
+      peers = List.copyOf(peers);
+      gone = List.copyOf(gone);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(
+          new PlannedFile("/etc/keepalived/keepalived.conf", "kubegraft", "unicast_peer", 0));
+    }
+
+    @Override
+    public String kind() {
+      return "keepalived";
+    }
+
+    @Override
+    public String inWords() {
+      return "set keepalived's peers to " + String.join(", ", peers);
+    }
+  }
+
+  /// Has a new control plane do for the API's one address what its donor does.
+  ///
+  /// @param parts what the donor has of haproxy, keepalived and kube-vip
+  /// @param addresses that move from host to host
+  /// @param servers host:port by name
+  /// @param peers of its keepalived, where it has a list of them
+  /// @param holders inventory names of the control planes that may have the address now
+  record ShareAddress(
+      String donor,
+      Identity from,
+      Identity to,
+      List<String> parts,
+      List<String> addresses,
+      Map<String, String> servers,
+      List<String> peers,
+      List<String> holders)
+      implements ControlPlaneAction {
+    public ShareAddress {
+      parts = List.copyOf(parts);
+      addresses = List.copyOf(addresses);
+      servers = Map.copyOf(servers);
+      peers = List.copyOf(peers);
+      holders = List.copyOf(holders);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return parts.stream()
+          .map(part ->
+              new PlannedFile(
+                  switch (part) {
+                    case "haproxy" -> "/etc/haproxy/haproxy.cfg";
+                    case "keepalived" -> "/etc/keepalived/keepalived.conf";
+                    default -> "/etc/kubernetes/manifests/" + part + ".yaml";
+                  },
+                  donor,
+                  "name and addresses rewritten",
+                  0))
+          .toList();
+    }
+
+    @Override
+    public String kind() {
+      return "share-address";
+    }
+
+    @Override
+    public String inWords() {
+      return "set up "
+          + String.join(" and ", parts)
+          + " as on "
+          + donor
+          + (addresses.isEmpty() ? "" : ", for " + String.join(", ", addresses));
+    }
+
+    @Override
+    public List<String> others() {
+      return holders;
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.kubegraft.plan.step;
 
+import java.util.List;
+import java.util.Map;
+
 /// What a step does to take a host out of the cluster, or out of etcd.
 public sealed interface RemovalAction extends Action {
   /// Whether its host is dead: it is done from the coordinator, and the host is not contacted.
@@ -35,6 +38,35 @@ public sealed interface RemovalAction extends Action {
     @Override
     public String inWords() {
       return "drain the node (up to " + eviction.seconds() + " s)";
+    }
+  }
+
+  /// A control plane gives the API's virtual address to another one, before its API server stops.
+  ///
+  /// @param parts what control planes of this cluster have of haproxy, keepalived and kube-vip
+  /// @param endpoint host:port at which the API must answer afterwards
+  /// @param addresses that move from host to host
+  /// @param servers host:port of all API servers by name
+  record LeaveAddress(
+      List<String> parts, String endpoint, List<String> addresses, Map<String, String> servers)
+      implements RemovalAction {
+    public LeaveAddress {
+      parts = List.copyOf(parts);
+      addresses = List.copyOf(addresses);
+      servers = Map.copyOf(servers);
+    }
+
+    @Override
+    public String kind() {
+      return "leave-address";
+    }
+
+    @Override
+    public String inWords() {
+      return "stop "
+          + String.join(" and ", parts)
+          + "; another control plane must take over "
+          + (addresses.isEmpty() ? endpoint : String.join(", ", addresses));
     }
   }
 

@@ -2,6 +2,7 @@ package io.kubegraft.plan.step;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
 /// order in which it could be done by hand.
 public final class StepList {
   private final List<Step> steps = new ArrayList<>();
+  private final Map<String, Integer> kinds = new HashMap<>();
 
   public Step add(String host, Action action, String why, Collection<Step> after) {
     return add(host, action, Disruption.none(), why, after);
@@ -17,7 +19,8 @@ public final class StepList {
 
   public Step add(
       String host, Action action, Disruption disrupts, String why, Collection<Step> after) {
-    Step step = Step.of(host, action, disrupts, why, List.copyOf(after));
+    int times = kinds.merge(action.kind() + "/" + host, 1, Integer::sum);
+    Step step = Step.of(host, action, times, disrupts, why, List.copyOf(after));
     steps.add(step);
     return step;
   }
@@ -25,6 +28,11 @@ public final class StepList {
   /// The step of a host that must be there.
   public static Step of(Map<String, Step> steps, String host) {
     return Optional.ofNullable(steps.get(host)).orElseThrow();
+  }
+
+  /// The step of a host, if it has one.
+  public static List<Step> ifAny(Map<String, Step> steps, String host) {
+    return Optional.ofNullable(steps.get(host)).stream().toList();
   }
 
   public List<Step> all() {

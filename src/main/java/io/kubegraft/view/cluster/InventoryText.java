@@ -10,8 +10,10 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -22,46 +24,58 @@ public final class InventoryText {
 
   /// @param login how the host was logged in to that the cluster was read through
   public static String of(ClusterState state, Operator.Login login) {
+    SequencedMap<String, String> members = new LinkedHashMap<>();
+    state
+        .etcd()
+        .members()
+        .forEach(member ->
+            address(member)
+                .ifPresent(address ->
+                    members.put(address, member.name().isEmpty() ? address : member.name())));
+    return of(state.nodes(), members, login, Set.of());
+  }
+
+  /// @param members of etcd: a name by address
+  /// @param named hosts that the operator's ssh_config has by their names
+  public static String of(
+      List<Node> nodes, Map<String, String> members, Operator.Login login, Set<String> named) {
     SequencedMap<String, Optional<String>> hosts = new LinkedHashMap<>();
-    state.nodes().forEach(node -> hosts.put(node.name(), node.internalIp()));
-    TreeSet<String> members = new TreeSet<>();
-    for (EtcdMember member : state.etcd().members()) {
-      address(member)
-          .ifPresent(address -> {
-            String name = host(member, address, state);
-            hosts.putIfAbsent(name, Optional.of(address));
-            members.add(name);
-          });
-    }
+    nodes.forEach(node -> hosts.put(node.name(), node.internalIp()));
+    TreeSet<String> etcd = new TreeSet<>();
+    members.forEach((address, called) -> {
+      // The node that it runs on, else a host of its own.
+      String name =
+          nodes.stream()
+              .filter(node -> node.addresses().contains(address))
+              .map(Node::name)
+              .findFirst()
+              .orElse(called);
+      hosts.putIfAbsent(name, Optional.of(address));
+      etcd.add(name);
+    });
     StringBuilder text =
         new StringBuilder(
             "# Made from the live cluster. Check how each host is logged in to.\n[all]\n");
     hosts.forEach((name, address) ->
         text.append(name)
-            .append(address.map(it -> " ansible_host=" + it + " ip=" + it).orElse(""))
+            .append(
+                address
+                    .map(it -> (named.contains(name) ? "" : " ansible_host=" + it) + " ip=" + it)
+                    .orElse(""))
             .append('\n'));
     List<String> variables = variables(login);
     if (!variables.isEmpty()) {
       group(text, "all:vars", variables);
     }
-    group(text, "kube_control_plane", names(state.nodes().stream().filter(Node::controlPlane)));
-    group(text, "etcd", List.copyOf(members));
-    group(text, "kube_node", names(state.nodes().stream().filter(InventoryText::takesWorkloads)));
+    group(text, "kube_control_plane", names(nodes.stream().filter(Node::controlPlane)));
+    group(text, "etcd", List.copyOf(etcd));
+    group(text, "kube_node", names(nodes.stream().filter(InventoryText::takesWorkloads)));
     group(text, "k8s_cluster:children", List.of("kube_control_plane", "kube_node"));
     return text.toString();
   }
 
   private static Optional<String> address(EtcdMember member) {
     return member.peerUrls().stream().map(URI::create).map(UrlHost::of).findFirst();
-  }
-
-  /// The node that it runs on, else a host of its own. One that never started has no name.
-  private static String host(EtcdMember member, String address, ClusterState state) {
-    return state.nodes().stream()
-        .filter(node -> node.addresses().contains(address))
-        .map(Node::name)
-        .findFirst()
-        .orElse(member.name().isEmpty() ? address : member.name());
   }
 
   /// Kubespray's control planes do where they are in kube_node, too.

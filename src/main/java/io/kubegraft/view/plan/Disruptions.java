@@ -3,8 +3,12 @@ package io.kubegraft.view.plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Many;
+import io.kubegraft.view.text.Names;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// What a list of disruptions restarts, and what it changes in etcd.
 ///
@@ -67,7 +71,25 @@ public record Disruptions(
     return way;
   }
 
+  /// What is restarted on several hosts is told once, with all of them.
   public String restartsInWords() {
-    return restarts.isEmpty() ? "none" : String.join(", ", restarts);
+    Map<String, List<String>> hosts = new LinkedHashMap<>();
+    for (String restart : restarts) {
+      int on = restart.lastIndexOf(" on ");
+      hosts
+          .computeIfAbsent(restart.substring(0, on), _ -> new ArrayList<>())
+          .add(restart.substring(on + " on ".length()));
+    }
+    return hosts.isEmpty()
+        ? "none"
+        : hosts.entrySet().stream()
+            .map(each -> each.getKey() + " on " + several(each.getValue()))
+            .collect(Collectors.joining("; "));
+  }
+
+  private static String several(List<String> hosts) {
+    List<String> each = hosts.stream().distinct().toList();
+    int times = hosts.size() / each.size();
+    return Names.ranges(each) + (times > 1 ? " (" + times + " times)" : "");
   }
 }

@@ -48,7 +48,9 @@ public final class PlanJson {
     ObjectNode node = Json.object();
     node.put("format", Json.FORMAT);
     PlanSummary summary = PlanSummary.of(plan);
-    node.putObject("summary")
+    ObjectNode counts = node.putObject("summary");
+    summary.kubernetes().ifPresent(version -> counts.put("kubernetes", version));
+    counts
         .put("add", summary.add())
         .put("workers", summary.added().workers().size())
         .put("controlPlanes", summary.added().controlPlanes().size())
@@ -65,7 +67,8 @@ public final class PlanJson {
     Disruptions.of(plan.disruptions()).shapes().forEach(shape -> way.add(shape(shape)));
     expected.ifPresent(known -> node.put("expectedMillis", known.time().toMillis()));
     Map<String, Phase> phases = new HashMap<>();
-    Phase.parts(plan).forEach((phase, own) -> own.forEach(step -> phases.put(step.id(), phase)));
+    Phase.parts(plan)
+        .forEach((part, own) -> own.forEach(step -> phases.put(step.id(), part.phase())));
     ArrayNode steps = node.putArray("steps");
     plan.steps()
         .forEach(step ->

@@ -80,7 +80,7 @@ public final class PlanMarkdown {
     line("");
     line(
         "<details><summary>"
-            + part.phase().title()
+            + part.part().title()
             + " ("
             + Names.count(steps, "step")
             + ")</summary>");

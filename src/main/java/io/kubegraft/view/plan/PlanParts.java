@@ -1,5 +1,6 @@
 package io.kubegraft.view.plan;
 
+import io.kubegraft.plan.Part;
 import io.kubegraft.plan.Phase;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /// steps together. Every form of the plan for people is made from this.
 ///
 /// @param blocks in the order in which they are done
-record PlanParts(Phase phase, List<Block> blocks) {
+record PlanParts(Part part, List<Block> blocks) {
   /// So many ways in which one step differs from host to host are told.
   private static final int WAYS = 4;
 
@@ -81,11 +82,12 @@ record PlanParts(Phase phase, List<Block> blocks) {
     int number = 1;
     for (var part : Phase.parts(plan).entrySet()) {
       // One that takes its own place both comes and goes.
-      Set<String> coming = part.getKey().removes() ? without(newcomers, leavers) : newcomers;
-      Set<String> going = part.getKey().removes() ? leavers : without(leavers, newcomers);
+      Phase phase = part.getKey().phase();
+      Set<String> coming = phase.removes() ? without(newcomers, leavers) : newcomers;
+      Set<String> going = phase.removes() ? leavers : without(leavers, newcomers);
       List<Block> blocks = new ArrayList<>();
       for (List<List<Step>> rows :
-          part.getKey().sideBySide() ? sideBySide(part.getValue()) : oneByOne(part.getValue())) {
+          phase.sideBySide() ? sideBySide(part.getValue()) : oneByOne(part.getValue())) {
         List<Row> numbered = new ArrayList<>();
         for (List<Step> steps : rows) {
           numbered.add(row(number++, steps, plan.opens()));

@@ -6,18 +6,23 @@ import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.view.text.Names;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A plan in one line of numbers.
 ///
 /// @param add hosts that become what they are not yet
 /// @param change hosts that are part of the cluster already and get something changed
 /// @param remove hosts that leave the cluster; one that only leaves etcd is changed
-public record PlanSummary(int add, Roles added, int change, int remove, Roles removed) {
+/// @param kubernetes the version that an upgrade ends at
+public record PlanSummary(
+    int add, Roles added, int change, int remove, Roles removed, Optional<String> kubernetes) {
   public static PlanSummary of(Plan plan) {
     return new PlanSummary(
         plan.newcomers().size(),
@@ -30,7 +35,13 @@ public record PlanSummary(int add, Roles added, int change, int remove, Roles re
         new Roles(
             hosts(plan, action -> leaves(action, false)),
             hosts(plan, action -> leaves(action, true)),
-            hosts(plan, RemovalAction.RemoveMember.class::isInstance)));
+            hosts(plan, RemovalAction.RemoveMember.class::isInstance)),
+        plan.steps().stream()
+            .flatMap(step ->
+                step.action() instanceof UpgradeAction upgrade
+                    ? Stream.of(upgrade.version())
+                    : Stream.empty())
+            .reduce((_, last) -> last));
   }
 
   private static boolean addsMember(Action action) {
@@ -54,6 +65,9 @@ public record PlanSummary(int add, Roles added, int change, int remove, Roles re
   }
 
   public String inWords() {
+    if (kubernetes.isPresent()) {
+      return "upgrade Kubernetes to " + kubernetes.get() + " on " + Names.count(change, "host");
+    }
     List<String> adding = added.counts();
     // What there is most to say of comes first, never a zero.
     String first =

@@ -134,12 +134,12 @@ public final class PlanText {
     page.gap();
     int hosts = part.blocks().stream().mapToInt(block -> block.hosts().size()).sum();
     page.line(
-        look.bold(part.phase().title()) + (hosts == 1 ? "" : look.dim(" (" + pace(part) + ")")));
+        look.bold(part.part().title()) + (hosts == 1 ? "" : look.dim(" (" + pace(part) + ")")));
     part.blocks().forEach(this::block);
   }
 
   private static String pace(PlanParts part) {
-    if (!part.phase().sideBySide()) {
+    if (!part.part().phase().sideBySide() || part.part().phase().inTurn()) {
       return "one at a time";
     }
     return part.stopsSeveral() ? "control planes one at a time" : "in parallel";

@@ -96,6 +96,8 @@ install_tools() {
       out=$(
         DEBIAN_FRONTEND=noninteractive
         export DEBIAN_FRONTEND
+        # An installation that was cut off goes on first: apt refuses everything else.
+        dpkg --configure -a 2>&1
         apt-get -o DPkg::Lock::Timeout=120 -q update 2>&1
         apt-get -o DPkg::Lock::Timeout=120 -q install -y --no-install-recommends "$@" 2>&1
       ) && return 0

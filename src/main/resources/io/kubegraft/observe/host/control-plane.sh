@@ -46,6 +46,7 @@ given() {
   for f in "$dir"/kubeadm-controlplane.yaml "$dir"/kubeadm-config.yaml; do
     [ -r "$f" ] && sed -n '/^patches:/,/directory:/s/^ *directory: *//p' "$f" | tr -d "\"'"
   done
+  [ -r "$dir"/kubeadm-controlplane.yaml ] || [ -r "$dir"/kubeadm-config.yaml ] || echo "$dir"/patches
   # What Kubespray keeps beside them for later runs.
   for f in "$dir"/*.yml "$dir"/*.yaml; do echo "$f"; done
   for f in /usr/local/bin/k8s-certs-renew.sh /opt/bin/k8s-certs-renew.sh /etc/systemd/system/k8s-certs-renew.service \

@@ -6,10 +6,6 @@ fact() { echo "$1 $2"; }
 if [ -r /etc/nginx/nginx.conf ]; then
   sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}\([^;{[:space:]]*:[0-9]\{1,\}\)[^;{]*;.*/upstream \1/p' \
     /etc/nginx/nginx.conf
-elif [ -r /etc/haproxy/haproxy.cfg ]; then
-  fact proxy haproxy
-  sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}[^[:space:]]*[[:space:]]\{1,\}\([^[:space:]]*:[0-9]\{1,\}\).*/upstream \1/p' \
-    /etc/haproxy/haproxy.cfg
 fi
 
 for f in /etc/kubernetes/*.conf /root/.kube/config; do

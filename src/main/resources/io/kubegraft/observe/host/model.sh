@@ -25,6 +25,13 @@ root=$(flag root-dir)
 [ -n "$root" ] || root=/var/lib/kubelet
 reads=$(node_reads "$runtime")
 
+# A haproxy that is no local proxy is a service of the host's own.
+haproxy=/nonexistent proxy_pod=/nonexistent
+if [ -e /etc/kubernetes/manifests/haproxy.yml ]; then
+  haproxy=/etc/haproxy
+elif [ -e /etc/kubernetes/manifests/haproxy.yaml ] && [ -e /etc/kubekey/haproxy/haproxy.cfg ]; then
+  haproxy=/etc/kubekey/haproxy proxy_pod=/etc/kubernetes/manifests/haproxy.yaml
+fi
 # Only what lies in the places that Kubespray fills, and what these files name; what a package owns is installed as a package.
 list=$(
   for f in kubelet kubeadm containerd containerd-shim containerd-shim-runc-v1 \
@@ -57,7 +64,7 @@ list=$(
   find /etc/containerd /etc/crio /etc/nerdctl /opt/cni/bin /etc/kubernetes/patches 2>/dev/null
   for f in /etc/crictl.yaml "$env_of_kubelet" /etc/kubernetes/kubelet-config.yaml \
     /etc/kubernetes/manifests/nginx-proxy.yml /etc/kubernetes/manifests/haproxy.yml \
-    /etc/nginx/nginx.conf /etc/haproxy/haproxy.cfg /etc/kubernetes/pki \
+    "$proxy_pod" /etc/nginx/nginx.conf "$haproxy/haproxy.cfg" /etc/kubernetes/pki \
     /usr/local/share/ca-certificates/etcd-ca.crt /etc/pki/ca-trust/source/anchors/etcd-ca.crt \
     /etc/pki/trust/anchors/etcd-ca.pem; do
     if [ -e "$f" ] || [ -L "$f" ]; then echo "$f"; fi
@@ -67,7 +74,7 @@ list=$(
     f=/etc/bash_completion.d/$f
     [ -f "$f" ] && [ ! -L "$f" ] && echo "$f"
   done
-  for d in /etc/kubernetes /etc/kubernetes/manifests /etc/kubernetes/ssl /etc/nginx /etc/haproxy \
+  for d in /etc/kubernetes /etc/kubernetes/manifests /etc/kubernetes/ssl /etc/nginx "$haproxy" \
     /etc/cni /etc/cni/net.d /opt/cni /var/lib/cni /var/lib/calico "$bin/kubernetes-scripts" \
     /opt/containerd /opt/containerd/bin /opt/containerd/lib /usr/libexec/kubernetes \
     /usr/libexec/kubernetes/kubelet-plugins /usr/libexec/kubernetes/kubelet-plugins/volume \
@@ -78,6 +85,12 @@ list=$(
 )
 list=$(echo "$list" | sort -u)
 echo "$reads" | grep '^stays '
+# Programs that a package manager put there, with their units: a newcomer may get them from its own.
+owned=$({ echo "$list" | grep -v '^/etc/'; echo "$bin/kubectl"; } | owners)
+if [ -n "$owned" ]; then
+  echo "$owned" | versions
+  echo "$owned"
+fi
 # Not by stat's %N: how it quotes differs from one stat to another.
 echo "$list" | while read -r f; do
   if [ -L "$f" ]; then echo "link $f|$(readlink "$f")"; fi
@@ -172,6 +185,9 @@ if [ -f "$env_of_kubelet" ]; then
   fact kubeletenv "$(sed 's#://[^/@ ]*@#://CUT@#g' "$env_of_kubelet" | base64 | tr -d '\n')"
 fi
 fact kubeletunit "$(echo "$unit_of_kubelet" | sed 's#://[^/@ ]*@#://CUT@#g' | base64 | tr -d '\n')"
+if echo "$envs_of_kubelet" | grep -qx /var/lib/kubelet/kubeadm-flags.env; then
+  fact kubeadmflags "$(sed -n 's/^KUBELET_KUBEADM_ARGS="\{0,1\}\(.*[^"]\)"\{0,1\}$/\1/p' /var/lib/kubelet/kubeadm-flags.env 2>/dev/null | tail -n 1)"
+fi
 fact kubeletversion "$("$exec_path" --version 2>/dev/null | sed -n 's/^Kubernetes //p' | head -n 1)"
 fact kubeadmversion "$("$bin/kubeadm" version -o short 2>/dev/null | head -n 1)"
 grep -q '^serverTLSBootstrap *: *true' "$config_of_kubelet" 2>/dev/null && fact serving yes
@@ -201,7 +217,10 @@ socket=$(first criSocket "$own")
 [ -n "$socket" ] || socket=$(flag container-runtime-endpoint)
 fact crisocket "$socket"
 fact clientca "$(first clientCAFile "$config_of_kubelet")"
-fact patches "$(sed -n '/^patches:/,/^[^ p]/p' "$own" 2>/dev/null | sed -n 's/^ *directory: *//p' | tr -d "\"'" | head -n 1)"
+patches=$(sed -n '/^patches:/,/^[^ p]/p' "$own" 2>/dev/null | sed -n 's/^ *directory: *//p' | tr -d "\"'" | head -n 1)
+# kubeadm keeps no record of `--patches`: the usual folder counts.
+if [ ! -f "$own" ] && [ -n "$(ls /etc/kubernetes/patches 2>/dev/null)" ]; then patches=/etc/kubernetes/patches; fi
+fact patches "$patches"
 # A first worker is modelled on a control plane: which images are of static pods that no worker runs, and which API
 # server kube-proxy asks on every node.
 if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then

@@ -118,6 +118,8 @@ beside() {
     fi
   done
   find /etc/kubernetes/manifests -type f ! -name nginx-proxy.yml ! -name haproxy.yml 2>/dev/null | while read -r f; do
+    # KubeKey's local proxy.
+    if [ "${f##*/}" = haproxy.yaml ] && [ -e /etc/kubekey/haproxy/haproxy.cfg ]; then continue; fi
     echo "stays $f|a static pod of this host"
   done
 }

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.graft.HostThatTells;
 import io.kubegraft.graft.RootedHost;
@@ -40,5 +41,27 @@ class KubeconfigServersTest {
 
     assertThat(host.has("/proc/7/cmdline")).isFalse();
     assertThat(host.text(SCHEDULER)).contains("10.0.0.12");
+  }
+
+  @Test
+  void aRunThatEndsBeforeTheKubeletsRestartLeavesTheStepUndone() {
+    String conf = "/etc/kubernetes/kubelet.conf";
+    RootedHost host = new RootedHost("k8s-node4", folder);
+    host.file(conf, "clusters:\n- cluster:\n    server: https://10.0.0.11:6443\n  name: c\n");
+    host.tool("systemctl", "cp " + conf + " /run/read");
+    KubeconfigServers work =
+        new KubeconfigServers(host, new Kubeconfigs(Map.of(conf, "https://api.example.org:6443")));
+
+    assertThatThrownBy(() ->
+            work.act((text, _, _) -> {
+              if (text.startsWith("restarting")) {
+                throw new IllegalStateException("killed");
+              }
+            }))
+        .hasMessage("killed");
+    assertThat(work.check()).isFalse();
+
+    work.act((_, _, _) -> {});
+    assertThat(host.text("/run/read")).contains("api.example.org");
   }
 }

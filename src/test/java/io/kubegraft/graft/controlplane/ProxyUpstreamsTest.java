@@ -214,15 +214,14 @@ class ProxyUpstreamsTest {
   }
 
   @Test
-  void haproxyIsNamedAndLeftAlone() throws IOException {
+  void aNodeWithAHaproxyIsLedByThat() throws IOException {
     Files.delete(host.path("/etc/kubernetes/manifests/nginx-proxy.yml"));
     host.file("/etc/kubernetes/manifests/haproxy.yml", "");
-    host.file("/etc/haproxy/haproxy.cfg", "cfg");
+    host.file("/etc/haproxy/haproxy.cfg", "backend other\n  server a 10.9.9.9:80\n");
     assertThat(work().check()).isFalse();
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("k8s-node4: its local proxy is haproxy");
-    assertThat(host.text("/etc/haproxy/haproxy.cfg")).isEqualTo("cfg");
+        .hasMessageContaining("no section of /etc/haproxy/haproxy.cfg leads to any");
   }
 
   @Test

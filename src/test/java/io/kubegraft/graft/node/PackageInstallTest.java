@@ -25,6 +25,7 @@ class PackageInstallTest {
     tool(
         "apt-get",
         "case $*: in *' containerd=1.6.20~ds1-1+deb12u1:') " + installs + " ;; update*) ;; esac");
+    tool("dpkg", "exit 0");
     tool(
         "apt-cache",
         "[ \"$*\" = 'madison containerd' ] && echo 'containerd | 1.7.24~ds1-6 | trixie/main'");

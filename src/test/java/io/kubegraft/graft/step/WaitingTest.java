@@ -111,6 +111,12 @@ class WaitingTest {
                 () -> {
                   throw new KubernetesClientException("etcd is away", 503, null);
                 },
+                () -> {
+                  throw new KubernetesClientException(
+                      "pods is forbidden: User \"kubernetes-admin\" cannot list resource \"pods\"",
+                      403,
+                      null);
+                },
                 Optional::empty));
 
     new Waiting(Duration.ofMinutes(5), Duration.ofMillis(1), told)

@@ -3,13 +3,16 @@ package io.kubegraft.observe.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.observe.call.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +92,7 @@ class DiskProbeTest {
 
   @Test
   void aLocalHaproxyIsToldApart() throws IOException {
+    file("etc/kubernetes/manifests/haproxy.yml", "");
     file(
         "etc/haproxy/haproxy.cfg",
         """
@@ -105,6 +109,51 @@ class DiskProbeTest {
               assertThat(files.upstreams())
                   .containsExactly("10.200.70.11:6443", "10.200.70.12:6443");
             });
+  }
+
+  @Test
+  void whatMovesAVirtualAddressIsSeenAndNoPassword() throws IOException {
+    file("etc/kubernetes/manifests/keepalived.yaml", "");
+    file(
+        "etc/keepalived/keepalived.conf",
+        """
+        vrrp_instance VI_1 {
+          authentication {
+            auth_pass secret
+          }
+          unicast_peer { # the others
+            10.200.70.12
+            ! 10.200.70.19
+            10.200.70.13
+          }
+          virtual_ipaddress {
+            10.200.70.10/24 dev eth0
+          }
+        }
+        """);
+    file(
+        "etc/kubernetes/manifests/kube-vip.yaml",
+        """
+        env:
+        - name: vip_interface
+          value: eth0
+        - name: address
+          value: "10.200.70.20"
+        """);
+
+    assertThat(DiskProbe.read(new LocalHost("sh", "-s").rooted(root)))
+        .isInstanceOfSatisfying(
+            OnHost.Files.class,
+            files ->
+                assertThat(files.front())
+                    .isEqualTo(
+                        new ApiFront(
+                            Set.of("keepalived", "kube-vip"),
+                            Set.of(),
+                            List.of(),
+                            List.of("10.200.70.10", "10.200.70.20"),
+                            List.of("10.200.70.12", "10.200.70.13"),
+                            List.of())));
   }
 
   @Test

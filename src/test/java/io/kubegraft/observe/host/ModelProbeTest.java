@@ -53,6 +53,7 @@ class ModelProbeTest {
       kubeletunit W1NlcnZpY2VdCg==
       kubeletversion v1.35.4
       kubeadmversion v1.35.3
+      kubeadmflags --max-pods=77
       serving yes
       server https://localhost:6443
       joinconfig %s
@@ -121,7 +122,12 @@ class ModelProbeTest {
                             List.of("2.2.5", "2.34"))),
                     Map.of("/etc/kubernetes/kubelet.key", "a private key")),
                 new NodeModel.Kubelet(
-                    "KUBELET_HOSTNAME=\"\"\n", "[Service]\n", "v1.35.4", true, "v1.35.3")));
+                    "KUBELET_HOSTNAME=\"\"\n",
+                    "[Service]\n",
+                    "v1.35.4",
+                    true,
+                    "v1.35.3",
+                    "--max-pods=77")));
   }
 
   @Test

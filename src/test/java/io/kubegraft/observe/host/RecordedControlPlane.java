@@ -1,5 +1,6 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.ControlPlaneModel;
@@ -64,7 +65,8 @@ public final class RecordedControlPlane {
         Set.of(),
         Map.of(),
         Optional.empty(),
-        components);
+        components,
+        ApiFront.NONE);
   }
 
   public ClusterSettings settings() {

@@ -2,6 +2,7 @@ package io.kubegraft.plan.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
@@ -67,7 +68,8 @@ class DriftsTest {
             false,
             List.of(
                 new Derived.Service("kubelet.service", false, true),
-                new Derived.Service("etcd.service", false, true))));
+                new Derived.Service("etcd.service", false, true)),
+            ApiFront.NONE));
     hosts.put(
         "k8s-node5",
         new Derived.OnHost.Files(
@@ -78,7 +80,8 @@ class DriftsTest {
             false,
             List.of(
                 new Derived.Service("kubelet.service", true, false),
-                new Derived.Service("etcd.service", true, true))));
+                new Derived.Service("etcd.service", true, true)),
+            ApiFront.NONE));
 
     assertThat(find())
         .containsExactly(

@@ -230,4 +230,21 @@ class KubeletEnvTest {
                 .carrier())
         .isNotEqualTo(java.util.Optional.of("KUBELET_HOSTNAME"));
   }
+
+  @Test
+  void flagsThatADonorJoinedWithArePassedOnButNotThoseOfItsOwnNode() {
+    String unit =
+        "EnvironmentFile=-/etc/default/kubelet\nExecStart=/usr/bin/kubelet $KUBELET_EXTRA_ARGS\n";
+    String flags =
+        "--container-runtime-endpoint=unix:///run/c.sock --cloud-provider=external"
+            + " --provider-id=aws:///i-1 --node-labels=rack=7 --node-ip 10.0.0.4";
+
+    assertThat(new KubeletEnv("", unit).withKubeadms(flags).text())
+        .isEqualTo("KUBELET_EXTRA_ARGS=\"--cloud-provider=external --node-ip 10.0.0.4\"\n");
+    assertThat(
+            new KubeletEnv("KUBELET_EXTRA_ARGS=--node-ip=10.1.0.4\n", unit)
+                .withKubeadms(flags)
+                .nodeIps())
+        .containsExactly("10.1.0.4");
+  }
 }

@@ -7,6 +7,7 @@ import io.kubegraft.problem.Operator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class InventoryTextTest {
@@ -57,6 +58,20 @@ class InventoryTextTest {
             "[kube_control_plane]\nk8s-node1\nk8s-node2\n",
             "[etcd]\netcd9\nk8s-node1\n",
             "[kube_node]\nk8s-node2\nk8s-node4\nk8s-node5\n");
+  }
+
+  /// Its address would hide what ssh_config says under the name.
+  @Test
+  void aHostThatSshConfigHasByNameIsLoggedInToByItsName() {
+    assertThat(
+            InventoryText.of(
+                cluster.state().nodes(),
+                Map.of("10.200.70.11", "etcd1"),
+                Operator.Login.PLAIN,
+                Set.of("k8s-node4")))
+        .contains(
+            "[all]\nk8s-node1 ansible_host=10.200.70.11 ip=10.200.70.11\nk8s-node4 ip=10.200.70.14\n")
+        .contains("[etcd]\nk8s-node1\n");
   }
 
   @Test

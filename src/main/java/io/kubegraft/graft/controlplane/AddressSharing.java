@@ -1,0 +1,271 @@
+package io.kubegraft.graft.controlplane;
+
+import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.graft.controlplane.FrontFiles.Wanted;
+import io.kubegraft.graft.step.Processes;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Sets up haproxy, keepalived or kube-vip on a new control plane, as its donor has them.
+///
+/// 1. haproxy starts, and must reach every API server.
+/// 2. Before keepalived starts, the host must hear from the one that has the virtual address:
+///    otherwise it would take it, too.
+/// 3. It is watched for some seconds. If two hosts have the address after all, keepalived is
+///    stopped here at once.
+public final class AddressSharing implements Work {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
+  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final String HEARD = Script.beside(AddressSharing.class, "vrrp-heard.sh");
+  private static final int NOTHING_HEARD = 1;
+  private static final int LOOKS = 16;
+
+  private final Host newcomer;
+  private final List<Host> others;
+  private final ShareAddress action;
+  private final FrontFiles files;
+
+  /// @param others control planes that may have the address
+  public AddressSharing(Host donor, Host newcomer, List<Host> others, ShareAddress action) {
+    this.newcomer = newcomer;
+    this.others = List.copyOf(others);
+    this.action = action;
+    this.files = new FrontFiles(donor, newcomer, action);
+  }
+
+  @Override
+  public boolean check() {
+    return files.wanted().stream().allMatch(file -> file.isOn(newcomer))
+        && stopped().isEmpty()
+        && !isTaken();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    List<Wanted> wanted = files.wanted();
+    progress.at("writing the configuration");
+    wanted.stream().filter(file -> !file.isManifest()).forEach(this::write);
+    if (has(ApiFront.HAPROXY)) {
+      bindElsewhere();
+      progress.at("starting haproxy");
+      start(ApiFront.HAPROXY, wanted);
+      awaitServers(progress);
+    }
+    if (has(ApiFront.KEEPALIVED)) {
+      progress.at("listening for the host that has the virtual address");
+      demandHeard();
+      progress.at("starting keepalived");
+      start(ApiFront.KEEPALIVED, wanted);
+      progress.at("watching that only one host has the virtual address");
+      watch(progress);
+    }
+    if (has(ApiFront.KUBE_VIP)) {
+      start(ApiFront.KUBE_VIP, wanted);
+    }
+    return String.join(" and ", action.parts()) + " set up as on " + action.donor();
+  }
+
+  private boolean has(String part) {
+    return action.parts().contains(part);
+  }
+
+  private void write(Wanted file) {
+    if (file.isOn(newcomer)) {
+      return;
+    }
+    if (newcomer.read(file.path()).isPresent()) {
+      HostFile.backup(newcomer, file.path());
+    }
+    file.write(newcomer);
+  }
+
+  /// A static pod's manifest starts it; else it is a service of the host.
+  private void start(String part, List<Wanted> wanted) {
+    List<Wanted> manifests =
+        wanted.stream()
+            .filter(Wanted::isManifest)
+            .filter(file -> file.path().contains("/" + part + ".y"))
+            .toList();
+    manifests.forEach(this::write);
+    if (manifests.isEmpty()) {
+      newcomer.must(
+          "# start %1$s\nsystemctl --quiet enable %1$s.service && systemctl restart %1$s.service"
+              .formatted(part),
+          LIMIT);
+    }
+  }
+
+  /// haproxy may listen at the virtual address, also while another host has it.
+  private void bindElsewhere() {
+    String setting = "net.ipv4.ip_nonlocal_bind";
+    if (others.stream()
+        .anyMatch(host ->
+            host.must("# read a kernel setting\nsysctl -n " + setting, LIMIT)
+                .strip()
+                .equals("1"))) {
+      newcomer.must(
+          """
+          # let haproxy listen at an address of another host
+          echo '%1$s = 1' >/etc/sysctl.d/90-haproxy.conf && sysctl -q -w %1$s=1
+          """
+              .formatted(setting),
+          LIMIT);
+    }
+  }
+
+  private void awaitServers(Progress progress) {
+    HaproxyConfig config =
+        new HaproxyConfig(
+            newcomer
+                .read(HaproxyConfig.PATH)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse(""));
+    if (config.dealsOut(action.servers())) {
+      config
+          .listens(action.servers())
+          .ifPresent(listens ->
+              new Waiting(REACH_LIMIT, PAUSE, progress)
+                  .until(
+                      () ->
+                          new ReachedServers(newcomer, action.servers().values())
+                              .missingThrough(listens),
+                      Code.PROXY,
+                      Next.on(newcomer.name(), "journalctl -n 20 -u haproxy")));
+    }
+  }
+
+  private void demandHeard() {
+    Optional<Host> holder = others.stream().filter(this::hasAddress).findFirst();
+    // VRRP of IPv6 is not listened for: the watch afterwards has to do.
+    if (holder.isEmpty()
+        || hasAddress(newcomer)
+        || action.addresses().stream().allMatch(address -> address.contains(":"))) {
+      return;
+    }
+    String own = FrontFiles.interfaceOf(newcomer, action.to().address());
+    if (newcomer
+            .run(
+                "# listen for VRRP\nset -- "
+                    + Shell.words(List.of(own, String.join(",", ownAddresses(holder.get()))))
+                    + "\n"
+                    + HEARD,
+                LIMIT)
+            .exit()
+        == NOTHING_HEARD) {
+      throw new StepException(
+          Code.VIRTUAL_ADDRESS,
+          newcomer.name()
+              + ": nothing of keepalived on the other control planes arrives here, so two hosts"
+              + " would have "
+              + addresses()
+              + "; keepalived was not started",
+          Next.words(
+                  "let VRRP (IP protocol 112, multicast 224.0.0.18) pass between the control"
+                      + " planes, in firewalls and switches")
+              .thenApply());
+    }
+  }
+
+  private List<String> ownAddresses(Host host) {
+    return host.must(
+            "# list addresses\nip -o -4 addr show scope global | sed 's/.* inet \\([^ /]*\\).*/\\1/'",
+            LIMIT)
+        .lines()
+        .filter(address -> !action.addresses().contains(address))
+        .toList();
+  }
+
+  /// Whether two hosts have the address.
+  private boolean isTaken() {
+    return hasAddress(newcomer) && others.stream().anyMatch(this::hasAddress);
+  }
+
+  /// A backup takes over after three missed messages, each a second apart as a rule. One in a pod
+  /// starts later.
+  private void watch(Progress progress) {
+    new Waiting(REACH_LIMIT, PAUSE, progress)
+        .until(
+            () ->
+                !Processes.running(newcomer, List.of(ApiFront.KEEPALIVED)).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(newcomer.name() + ": keepalived does not run yet"),
+            Code.VIRTUAL_ADDRESS,
+            Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"));
+    for (int look = 0; look < LOOKS; look++) {
+      if (isTaken()) {
+        newcomer.must(
+            "# stop keepalived\nsystemctl disable --now keepalived.service 2>/dev/null;"
+                + " rm -f /etc/kubernetes/manifests/keepalived.y*ml",
+            LIMIT);
+        throw new StepException(
+            Code.VIRTUAL_ADDRESS,
+            newcomer.name()
+                + ": it took "
+                + addresses()
+                + " while another control plane has it; keepalived was stopped here",
+            Next.words(
+                    "let VRRP (IP protocol 112) through the firewall of "
+                        + newcomer.name()
+                        + ", and compare keepalived's configuration with the others'")
+                .then(Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"))
+                .thenApply());
+      }
+      Waiting.pause(PAUSE, newcomer.name() + ": interrupted", Next.apply());
+    }
+  }
+
+  private boolean hasAddress(Host host) {
+    return FrontFiles.hasAny(host, action.addresses());
+  }
+
+  private String addresses() {
+    return String.join(", ", action.addresses());
+  }
+
+  /// Services that don't run, or would not after a reboot.
+  private List<String> stopped() {
+    return action.parts().stream()
+        .filter(part ->
+            !newcomer
+                .run(
+                    """
+                    # look whether it runs
+                    for f in /etc/kubernetes/manifests/%1$s.y*ml; do [ ! -e "$f" ] || exit 0; done
+                    systemctl is-active --quiet %1$s.service && systemctl is-enabled --quiet %1$s.service
+                    """
+                        .formatted(part),
+                    LIMIT)
+                .ok())
+        .toList();
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    Optional<String> left =
+        stopped().stream()
+            .findFirst()
+            .or(() ->
+                files.wanted().stream()
+                    .filter(file -> !file.isOn(newcomer))
+                    .map(Wanted::path)
+                    .findFirst());
+    if (left.isPresent()) {
+      throw new StepException(
+          Code.VIRTUAL_ADDRESS,
+          newcomer.name() + ": " + left.get() + " is not as it was just set up",
+          Next.on(newcomer.name(), "systemctl status haproxy keepalived"));
+    }
+  }
+}

@@ -1,0 +1,252 @@
+package io.kubegraft.graft.controlplane;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kubegraft.cluster.ApiServer;
+import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.graft.join.KubeadmOutput;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.call.ObserveException;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Output;
+import io.kubegraft.remote.RemoteException;
+import io.kubegraft.view.run.Progress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Upgrades a control plane with the new release's own kubeadm.
+///
+/// 1. Nothing begins before every other API server is ready and all of etcd is healthy.
+/// 2. kubeadm changes one static pod after the other, and puts all of them back if one does not
+///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
+///    registry can't have, and refuses what the plan has looked at. So is its CoreDNS, which would
+///    replace the cluster's own.
+/// 3. Done is: the cluster shows all of them at the new version, and every API server is ready.
+///
+/// Broken off at any moment, it is done again as a whole: kubeadm skips what is as it should be.
+public final class ControlPlaneUpgrade implements Work {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /// kubeadm waits five minutes for each of three pods.
+  private static final Duration KUBEADM_LIMIT = Duration.ofMinutes(20);
+
+  private static final Duration LIMIT = KUBEADM_LIMIT.plusMinutes(1);
+  private static final Duration SHOWN_LIMIT = Duration.ofMinutes(3);
+  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration TO_SHOW = Duration.ofSeconds(1);
+  private static final int KUBEADMS_PORT = 6443;
+  private static final String PROGRAM = "kube-apiserver";
+  private static final System.Logger LOG = System.getLogger(ControlPlaneUpgrade.class.getName());
+
+  private final KubeApi api;
+  private final ControlPlanes planes;
+  private final Host host;
+  private final ControlPlane action;
+
+  public ControlPlaneUpgrade(KubeApi api, ControlPlanes planes, Host host, ControlPlane action) {
+    this.api = api;
+    this.planes = planes;
+    this.host = host;
+    this.action = action;
+  }
+
+  @Override
+  public boolean check() {
+    return missing().isEmpty();
+  }
+
+  private Optional<String> missing() {
+    RunningVersions running = api.releases().read();
+    if (!running.isAt(action.nodeName(), action.version())) {
+      return Optional.of(
+          host.name()
+              + ": the API shows "
+              + String.join(", ", running.controlPlanes().getOrDefault(action.nodeName(), Set.of()))
+              + " there");
+    }
+    if (!api.settings().kubernetesVersion().equals(action.version())) {
+      return Optional.of("kubeadm-config is of " + api.settings().kubernetesVersion());
+    }
+    // The last control plane brings kube-proxy along.
+    boolean last =
+        running.controlPlanes().keySet().stream()
+            .allMatch(node -> running.isAt(node, action.version()));
+    return last && running.kubeProxy().filter(it -> !it.equals(action.version())).isPresent()
+        ? Optional.of("kube-proxy is still at " + running.kubeProxy().get())
+        : Optional.empty();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    progress.at("waiting for all API servers and etcd");
+    List<ApiServer> servers = planes.apiServers();
+    HealthGate gate = new HealthGate(planes, PATIENCE, progress);
+    gate.pass(servers, "before " + host.name() + "'s control plane is upgraded");
+    progress.at("kubeadm upgrade");
+    Runnable seeingOff = seeingOff();
+    List<Thread> beside =
+        List.of(Thread.ofVirtual().start(this::show), Thread.ofVirtual().start(seeingOff));
+    try {
+      upgrade();
+    } finally {
+      beside.forEach(Thread::interrupt);
+    }
+    await(progress);
+    gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
+    return action.version();
+  }
+
+  /// A kubelet starts a new static pod, and shows it in the API, when something happens to the old
+  /// one's mirror there, or much later; and kubeadm waits for it each time.
+  private void show() {
+    for (int turn = 0; ; turn++) {
+      try {
+        Thread.sleep(TO_SHOW);
+        api.staticPods().touchOlder(action.nodeName(), action.version(), turn);
+      } catch (InterruptedException e) {
+        return;
+      } catch (KubernetesClientException | ObserveException e) {
+        // The API server is away for a moment, or somebody else has changed the pod: next time.
+        if (Thread.currentThread().isInterrupted()) {
+          return;
+        }
+      }
+    }
+  }
+
+  /// An API server that was told to end serves nobody new, and the kubelet would give it half a
+  /// minute for the watches that it has: the API would be away for as long.
+  private Runnable seeingOff() {
+    int port =
+        host.read(ApiServerManifest.PATH)
+            .map(bytes ->
+                new ApiServerManifest(host.name(), new String(bytes, StandardCharsets.UTF_8))
+                    .port())
+            .orElse(KUBEADMS_PORT);
+    List<ControlPlaneProcesses.Running> running =
+        ControlPlaneProcesses.running(host, PROGRAM, port, "etcd-servers").stream()
+            .filter(ControlPlaneProcesses.Running::listens)
+            .toList();
+    return () -> {
+      try {
+        ControlPlaneProcesses.seeOff(host, PROGRAM, port, running, KUBEADM_LIMIT);
+      } catch (RemoteException e) {
+        // Interrupted, or the connection is lost: the kubelet ends it later.
+        LOG.log(System.Logger.Level.INFO, "{0}: {1}", host.name(), e.getMessage());
+      }
+    };
+  }
+
+  /// A kubeadm reads no configuration that names a version two minors older than itself, so a
+  /// borrowed one is shown the new version beforehand.
+  private void upgrade() {
+    String before = api.settings().kubernetesVersion();
+    if (!action.borrowsKubeadm() || before.equals(action.version())) {
+      kubeadm();
+      return;
+    }
+    configure(action.version());
+    try {
+      kubeadm();
+    } catch (StepException failure) {
+      try {
+        if (api.releases().read().controlPlanes().values().stream()
+            .noneMatch(versions -> versions.contains(action.version()))) {
+          configure(before);
+        }
+      } catch (KubernetesClientException | ObserveException e) {
+        // kubeadm's own words say more, and the next run works with either version.
+        failure.addSuppressed(e);
+      }
+      throw failure;
+    }
+  }
+
+  private void configure(String version) {
+    api.configMaps()
+        .changeClusterConfiguration(text -> {
+          ClusterConfiguration configuration = ClusterConfiguration.of(text);
+          configuration.setVersion(version);
+          return configuration.text();
+        });
+  }
+
+  private void kubeadm() {
+    String command =
+        action.kubeadm()
+            + " upgrade "
+            + (action.first() ? "apply " + action.version() + " --yes" : "node");
+    Output output =
+        host.run(
+            """
+            # kubeadm upgrade
+            PATH=/usr/local/bin:/opt/bin:$PATH
+            cd %1$s || exit
+            options=--skip-phases=preflight,addon/coredns%4$s
+            [ ! -d /etc/kubernetes/patches ] || options="$options --patches=/etc/kubernetes/patches"
+            # Kubespray gives root a copy, whose certificate would end a year after the last but one upgrade.
+            copied=
+            ! cmp -s /etc/kubernetes/admin.conf /root/.kube/config || copied=yes
+            # In our own process group: it shall not outlive the connection.
+            case $(timeout --help 2>&1) in *--foreground*) stays=--foreground ;; *) stays= ;; esac
+            timeout $stays %2$d ./%3$s $options 2>&1
+            code=$?
+            if [ $code = 0 ] && [ -n "$copied" ]; then
+              cat /etc/kubernetes/admin.conf >/root/.kube/config
+            fi
+            exit $code
+            """
+                .formatted(
+                    Shell.quote(UpgradeAction.folder(action.version())),
+                    KUBEADM_LIMIT.toSeconds(),
+                    command,
+                    // Where it was removed, its ConfigMap may still be there, and kubeadm would
+                    // bring it back.
+                    api.releases().read().kubeProxy().isEmpty() ? ",addon/kube-proxy" : ""),
+            LIMIT);
+    LOG.log(System.Logger.Level.INFO, "{0}: {1}\n{2}", host.name(), command, output.stdout());
+    if (!output.ok()) {
+      throw new StepException(
+          Code.UPGRADE,
+          "%s: `%s` failed (exit status %s)\n%s"
+              .formatted(
+                  host.name(), command, output.exit(), KubeadmOutput.reasonFirst(output.stdout())),
+          Next.on(host.name(), "tail -n 30 /var/log/pods/kube-system_kube-*/*/*.log")
+              .as("has the log of what did not start")
+              .thenApply());
+    }
+  }
+
+  private void await(Progress progress) {
+    new Waiting(SHOWN_LIMIT, PAUSE, progress)
+        .until(
+            this::missing,
+            Code.UPGRADE,
+            Next.kubectl("-n kube-system get pods -l tier=control-plane -o wide").thenApply());
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    await(progress);
+    new Waiting(SHOWN_LIMIT, PAUSE, progress)
+        .until(
+            () ->
+                api.nodes()
+                    .named(action.nodeName())
+                    .filter(node -> !node.ready().isHealthy())
+                    .map(Node::readiness),
+            Code.UPGRADE,
+            Next.kubectl("describe node " + action.nodeName()).thenApply());
+  }
+}

@@ -1,0 +1,189 @@
+package io.kubegraft.graft.image;
+
+import io.kubegraft.graft.copy.SteadyWrites;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.plan.step.Sizes;
+import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
+import io.kubegraft.plan.step.UpgradeAction.SendRelease;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Sha256;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Output;
+import io.kubegraft.view.run.Progress;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/// Sends a release from this machine to a host: programs to a folder, images to its containerd,
+/// under the names by which the cluster runs them.
+///
+/// Each file is compared with its checksum before it leaves.
+public final class ReleaseSending implements Work {
+  /// A slow line is no failure; a lost one ends the connection.
+  private static final Duration LIMIT = Duration.ofHours(6);
+
+  private static final Duration TO_NAME = Duration.ofMinutes(1);
+
+  private final Host host;
+  private final SendRelease action;
+  private final StagedPrograms programs;
+  private final ImageStore images;
+
+  public ReleaseSending(Host host, SendRelease action) {
+    this.host = host;
+    this.action = action;
+    this.programs = new StagedPrograms(host, action.version(), action.files());
+    this.images = new ImageStore(host, action.platform());
+  }
+
+  @Override
+  public boolean check() {
+    return programs.missing().isEmpty() && missingImages().isEmpty();
+  }
+
+  private List<ReleasedFile> missingImages() {
+    Map<String, StoredImage> there = images.images();
+    return action.files().stream()
+        .filter(file ->
+            file.image()
+                .filter(image ->
+                    Optional.ofNullable(there.get(image)).filter(StoredImage::usable).isEmpty())
+                .isPresent())
+        .toList();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    List<ReleasedFile> absent = programs.missing();
+    List<ReleasedFile> unknown = missingImages();
+    long total =
+        absent.stream().mapToLong(ReleasedFile::bytes).sum()
+            + unknown.stream().mapToLong(ReleasedFile::bytes).sum();
+    long done = 0;
+    for (ReleasedFile file : absent) {
+      send(file, storing(file.name()), progress, done, total);
+      done += file.bytes();
+    }
+    for (ReleasedFile file : unknown) {
+      send(file, images.importing(), progress, done, total);
+      name(file);
+      done += file.bytes();
+    }
+    return Sizes.inWords(total);
+  }
+
+  private String storing(String name) {
+    return """
+    # receive a program of the release
+    """
+        + StagedPrograms.folder(action.version())
+        + "cd \"$folder\" || exit\n"
+        + SteadyWrites.during(
+            "cat >.%1$s.part && chmod 0755 .%1$s.part && mv -f .%1$s.part %1$s".formatted(name));
+  }
+
+  private void send(
+      ReleasedFile file, String receiving, Progress progress, long before, long total) {
+    Path path = Path.of(action.folder(), file.source()).normalize();
+    try {
+      if (!Sha256.of(path).toString().equals(file.sha256())) {
+        throw new StepException(
+            Code.COPY_FAILED,
+            path + " has another checksum than SHA256SUMS beside it",
+            Next.words("delete it, and run kubegraft fetch again").thenApply());
+      }
+      try (InputStream in =
+          new Counted(
+              Files.newInputStream(path),
+              passed -> progress.at(file.name(), before + passed, total))) {
+        Output output = host.feed(receiving, in, LIMIT);
+        if (!output.ok()) {
+          throw output.failure(host.name());
+        }
+      }
+    } catch (IOException e) {
+      throw new StepException(
+          Code.COPY_FAILED,
+          path + " can't be read: " + e.getMessage(),
+          Next.here("ls -l " + Shell.word(path.toString())).thenApply(),
+          e);
+    }
+  }
+
+  /// Released images have the name of their registry, and their architecture in it.
+  private void name(ReleasedFile file) {
+    String wanted = file.image().orElseThrow();
+    String component = file.name().replaceFirst("\\.tar$", "");
+    host.must(
+        """
+        # give the image the name that the cluster knows
+        PATH=/usr/local/bin:/opt/bin:$PATH
+        all=$(ctr -n k8s.io images ls -q)
+        ! echo "$all" | grep -qxF %1$s || exit 0
+        found=$(echo "$all" | grep -E %2$s | head -n 1)
+        [ -n "$found" ] || { echo 'the archive has no image of that version' >&2; exit 1; }
+        ctr -n k8s.io images tag "$found" %1$s
+        """
+            .formatted(
+                Shell.quote(wanted),
+                Shell.quote(
+                    "/"
+                        + component
+                        + "(-[a-z0-9]+)?:"
+                        + action.version().replace(".", "\\.")
+                        + "$")),
+        TO_NAME);
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    programs.demandAll();
+    List<String> missing = missingImages().stream().flatMap(file -> file.image().stream()).toList();
+    if (!missing.isEmpty()) {
+      throw new StepException(
+          Code.IMAGES,
+          host.name() + ": images are missing: " + String.join(", ", missing),
+          Next.on(host.name(), "ctr -n k8s.io images check").thenApply());
+    }
+  }
+
+  /// Tells how much was read.
+  private static final class Counted extends FilterInputStream {
+    private final LongConsumer passed;
+    private long bytes;
+
+    Counted(InputStream in, LongConsumer passed) {
+      super(in);
+      this.passed = passed;
+    }
+
+    @Override
+    public int read() throws IOException {
+      int read = super.read();
+      count(read < 0 ? 0 : 1);
+      return read;
+    }
+
+    @Override
+    public int read(byte[] buffer, int from, int length) throws IOException {
+      int read = super.read(buffer, from, length);
+      count(Math.max(0, read));
+      return read;
+    }
+
+    private void count(int more) {
+      bytes += more;
+      passed.accept(bytes);
+    }
+  }
+}

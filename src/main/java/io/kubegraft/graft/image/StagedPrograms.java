@@ -1,0 +1,76 @@
+package io.kubegraft.graft.image;
+
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The programs of a release that lie on a host, beside those that run.
+record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  StagedPrograms {
+    files = files.stream().filter(file -> file.image().isEmpty()).toList();
+  }
+
+  /// Script lines that make its folder, and remove those of versions that are in use by now, or
+  /// never will be. Its path is in `$folder` then.
+  static String folder(String version) {
+    return """
+    folder=%s
+    for old in "${folder%%/*}"/v*; do
+      [ "$old" = "$folder" ] || [ ! -d "$old" ] || rm -rf "$old"
+    done
+    mkdir -p "$folder" || exit
+    """
+        .formatted(Shell.quote(UpgradeAction.folder(version)));
+  }
+
+  /// Those that are not there, or not as they were released.
+  List<ReleasedFile> missing() {
+    if (files.isEmpty()) {
+      return List.of();
+    }
+    List<String> names =
+        host.must(
+                """
+                # look for the programs of the release
+                cd %s 2>/dev/null || cd /
+                while read -r sum name; do
+                  [ "$(sha256sum <"$name" 2>/dev/null)" = "$sum  -" ] || echo "$name"
+                done <<'FILES'
+                %s
+                FILES
+                """
+                    .formatted(
+                        Shell.quote(UpgradeAction.folder(version)),
+                        files.stream()
+                            .map(file -> file.sha256() + " " + file.name())
+                            .collect(Collectors.joining("\n"))),
+                LIMIT)
+            .lines()
+            .toList();
+    return files.stream().filter(file -> names.contains(file.name())).toList();
+  }
+
+  void demandAll() {
+    List<String> names = missing().stream().map(ReleasedFile::name).toList();
+    if (!names.isEmpty()) {
+      throw new StepException(
+          Code.COPY_FAILED,
+          host.name()
+              + ": "
+              + String.join(", ", names)
+              + " in "
+              + UpgradeAction.folder(version)
+              + " did not arrive as released",
+          Next.on(host.name(), "df -h " + UpgradeAction.folder(version)).thenApply());
+    }
+  }
+}

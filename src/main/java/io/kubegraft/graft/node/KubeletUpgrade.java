@@ -1,0 +1,139 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.UnitLog;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.UpgradeAction.Kubelet;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Puts a new kubelet in the place of the old one, and restarts it. Done is when the cluster shows
+/// the node Ready with the new version, and its static pods are ready: one of another minor version
+/// starts them anew, on a control plane the API server, too. If that doesn't come, the old program
+/// comes back, so a host is never left without a kubelet that works.
+public final class KubeletUpgrade implements Work {
+  /// A kubelet says NotReady at first; on a slow host it takes a while to look around.
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration TO_CHANGE = Duration.ofMinutes(2);
+  private static final Duration TO_READ = Duration.ofSeconds(30);
+  private static final String KEPT = "/var/lib/kubegraft/replaced";
+
+  private final KubeApi api;
+  private final Host host;
+  private final Kubelet action;
+  private final Duration limit;
+
+  public KubeletUpgrade(KubeApi api, Host host, Kubelet action) {
+    this(api, host, action, LIMIT);
+  }
+
+  /// @param limit how long a new kubelet is waited for, and then the old one
+  KubeletUpgrade(KubeApi api, Host host, Kubelet action, Duration limit) {
+    this.api = api;
+    this.host = host;
+    this.action = action;
+    this.limit = limit;
+  }
+
+  @Override
+  public boolean check() {
+    return missing(action.version()).isEmpty();
+  }
+
+  private Optional<String> missing(String version) {
+    Optional<Node> node = api.nodes().named(action.nodeName());
+    if (node.isEmpty()) {
+      return Optional.of("there is no Node " + action.nodeName());
+    }
+    String runs = node.get().kubeletVersion();
+    if (!runs.equals(version)) {
+      return Optional.of(host.name() + ": its node still shows kubelet " + runs);
+    }
+    return node.get().ready().isHealthy()
+        ? api.staticPods().missing(action.nodeName()).map(what -> host.name() + ": " + what)
+        : Optional.of(host.name() + ": its node is " + node.get().readiness());
+  }
+
+  @Override
+  public String act(Progress progress) {
+    String before = api.nodes().named(action.nodeName()).map(Node::kubeletVersion).orElse("");
+    // What is not well now would count against the new one, and then against the old one as well.
+    new Waiting(limit, PAUSE, progress)
+        .until(
+            () ->
+                api.staticPods()
+                    .missing(action.nodeName())
+                    .map(what -> host.name() + ": before its kubelet is changed, " + what),
+            Code.NOT_WELL,
+            Next.kubectl("get pods -A --field-selector spec.nodeName=" + action.nodeName())
+                .thenApply());
+    progress.at("restarting the kubelet");
+    change(UpgradeAction.folder(action.version()), String.join(" ", action.programs()), KEPT);
+    try {
+      await(action.version(), progress);
+    } catch (StepException e) {
+      if (e.code() != Code.UPGRADE) {
+        throw e;
+      }
+      String log = log();
+      progress.at("the new kubelet did not come up; the old one comes back");
+      change(KEPT, "kubelet", "");
+      throw new StepException(
+          Code.UPGRADE,
+          e.getMessage() + "\n" + again(before, progress) + "\nThe log of the new one:\n" + log,
+          Next.on(host.name(), "journalctl -u kubelet -n 100").thenApply(),
+          e);
+    }
+    return before + " → " + action.version();
+  }
+
+  private String again(String before, Progress progress) {
+    try {
+      await(before, progress);
+      return "kubelet " + before + " runs there again.";
+    } catch (StepException e) {
+      return "kubelet " + before + " was put back, and is not well either: " + e.getMessage();
+    }
+  }
+
+  private void change(String from, String programs, String keep) {
+    host.must(
+        "# change the kubelet's program\nfrom=%s programs=%s keep=%s\n"
+                .formatted(Shell.quote(from), Shell.quote(programs), Shell.quote(keep))
+            + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh"),
+        TO_CHANGE);
+  }
+
+  private void await(String version, Progress progress) {
+    new Waiting(limit, PAUSE, progress)
+        .until(
+            () -> missing(version),
+            Code.UPGRADE,
+            Next.on(host.name(), "journalctl -u kubelet -n 100").thenApply());
+  }
+
+  private String log() {
+    try {
+      return host.run(UnitLog.ofLastStart("kubelet", 10), TO_READ).stdout().strip();
+    } catch (RemoteException e) {
+      return "it can't be read: " + e.getMessage();
+    }
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    await(action.version(), progress);
+  }
+}

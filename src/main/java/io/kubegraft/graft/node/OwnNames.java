@@ -1,0 +1,99 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.ServedCertificate;
+import io.kubegraft.plan.step.Action.OwnName;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.PlainWords;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Lets names of the API mean the host itself. Before, something must answer there: whoever asks by
+/// the name would find nobody.
+public final class OwnNames implements Work {
+  private static final String SELF = "127.0.0.1";
+
+  /// A local proxy's image may have to be pulled first.
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private static final Duration HANDSHAKE = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMillis(300);
+
+  /// A pod on the host's network has a copy of /etc/hosts from when it started, kube-proxy among
+  /// them: it would go on asking one other host. What the pod adds itself stays.
+  private static final String PODS =
+      """
+      # tell pods on the host's network
+      for f in /var/lib/kubelet/pods/*/etc-hosts; do
+        head -n 1 "$f" 2>/dev/null | grep -q 'managed hosts file (host network)' || continue
+        text=$(head -n 1 "$f"; cat /etc/hosts; sed -n '/^# Entries added by HostAliases/,$p' "$f")
+        printf '%s\\n' "$text" >"$f" || exit 1
+      done
+      """;
+
+  private final Host host;
+  private final OwnName action;
+
+  public OwnNames(Host host, OwnName action) {
+    this.host = host;
+    this.action = action;
+  }
+
+  private String text() {
+    return host.read(HostsFile.PATH)
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .orElse("127.0.0.1 localhost\n");
+  }
+
+  private String wanted() {
+    return HostsFile.withLine(text(), SELF + " " + String.join(" ", action.names()));
+  }
+
+  @Override
+  public boolean check() {
+    return wanted().equals(text());
+  }
+
+  @Override
+  public String act(Progress progress) {
+    int port = Integer.parseInt(action.port());
+    new Waiting(LIMIT, PAUSE, progress)
+        .until(
+            () -> silent(port),
+            Code.PROXY,
+            Next.on(host.name(), "crictl ps -a")
+                .as("its API server or its local proxy must run")
+                .thenApply());
+    host.write(
+        HostsFile.PATH, wanted().getBytes(StandardCharsets.UTF_8), host.modeOf(HostsFile.PATH));
+    host.must(PODS, LIMIT);
+    return String.join(", ", action.names()) + " leads to the host itself";
+  }
+
+  private Optional<String> silent(int port) {
+    try (Host.Tunnel tunnel = host.tunnel(SELF, port);
+        ServedCertificate _ = ServedCertificate.at(tunnel.localPort(), HANDSHAKE)) {
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(
+          "%s: no API server answers at %s:%d there: %s"
+              .formatted(host.name(), SELF, port, PlainWords.of(e)));
+    }
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    if (!check()) {
+      throw new StepException(
+          Code.NODE_FILE,
+          host.name() + ": /etc/hosts does not have what was just written",
+          Next.on(host.name(), "cat /etc/hosts").thenApply());
+    }
+  }
+}

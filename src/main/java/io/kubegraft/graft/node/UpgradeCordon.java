@@ -1,0 +1,61 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.UpgradeAction.Cordon;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.view.run.Progress;
+import java.util.Map;
+
+/// Cordons a node for the time of its upgrade. A label says so in the cluster itself: who continues
+/// after an interruption knows which nodes to uncordon, and leaves alone what others have cordoned.
+public final class UpgradeCordon implements Work {
+  private final KubeApi api;
+  private final Cordon action;
+
+  public UpgradeCordon(KubeApi api, Cordon action) {
+    this.api = api;
+    this.action = action;
+  }
+
+  @Override
+  public boolean check() {
+    return api.nodes()
+        .named(action.nodeName())
+        .filter(node -> node.unschedulable() && node.labels().containsKey(UpgradeAction.LABEL))
+        .isPresent();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    new DrainedWorkloads(api, action.nodeName()).awaitAll(progress);
+    if (api.nodes().named(action.nodeName()).filter(Node::unschedulable).isPresent()) {
+      throw new StepException(
+          Code.DRAIN,
+          "somebody has cordoned node " + action.nodeName() + " since the plan was made",
+          Next.kubectl("uncordon " + action.nodeName()).as("if it may take pods").thenApply());
+    }
+    api.nodes().label(action.nodeName(), Map.of(UpgradeAction.LABEL, action.version()));
+    api.pods().cordon(action.nodeName());
+    return "cordoned";
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    if (!check()) {
+      throw new StepException(
+          Code.DRAIN,
+          "node " + action.nodeName() + " is schedulable again: another program uncordoned it",
+          Next.kubectl("get node " + action.nodeName()).thenApply());
+    }
+  }
+
+  @Override
+  public boolean onlyWaits() {
+    return true;
+  }
+}

@@ -1,0 +1,85 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.view.run.Progress;
+
+/// Drains a node for its upgrade. If that fails it takes pods again before the next node's turn:
+/// otherwise one budget with a pod on every node would leave all of them cordoned and empty.
+public final class UpgradeDrain implements Work {
+  private final String node;
+  private final DrainNode drain;
+  private final DrainedWorkloads workloads;
+
+  public UpgradeDrain(KubeApi api, UpgradeAction.Drain action) {
+    this.node = action.nodeName();
+    this.drain =
+        new DrainNode(api.pods(), new RemovalAction.Drain(node, action.eviction()), Next.none());
+    this.workloads = new DrainedWorkloads(api, node);
+  }
+
+  @Override
+  public boolean check() {
+    return drain.check() && !workloads.areAwaited();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    // A node that the operator has cordoned has no steps before and after this one that wait.
+    boolean ours = workloads.isCordonedByUs();
+    if (!ours) {
+      workloads.awaitAll(progress);
+    }
+    workloads.remember();
+    String done;
+    try {
+      done = drain.act(progress);
+    } catch (StepException e) {
+      throw setAside(e, progress);
+    }
+    if (!ours) {
+      workloads.endTurn(progress);
+    }
+    return done;
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    try {
+      drain.verify(progress);
+    } catch (StepException e) {
+      throw setAside(e, progress);
+    }
+  }
+
+  private StepException setAside(StepException failure, Progress progress) {
+    if (failure.code() != Code.DRAIN) {
+      return failure;
+    }
+    String then = workloads.isCordonedByUs() ? "takes pods again." : "stays cordoned.";
+    try {
+      workloads.endTurn(progress);
+    } catch (StepException worse) {
+      return new StepException(
+          worse.code(),
+          failure.getMessage() + "\nAfter that: " + worse.getMessage(),
+          worse.problem().next(),
+          worse);
+    }
+    return new StepException(
+        Code.DRAIN,
+        failure.getMessage() + "\n" + node + " keeps its kubelet, and " + then,
+        failure.problem().next(),
+        failure);
+  }
+
+  @Override
+  public boolean onlyWaits() {
+    return true;
+  }
+}

@@ -1,0 +1,68 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.plan.step.Action.VerifyNode;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.UpgradeAction.Uncordon;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.view.run.Progress;
+import java.util.List;
+import java.util.Map;
+
+/// Lets a node take pods again when it is proven.
+public final class UpgradeUncordon implements Work {
+  private final KubeApi api;
+  private final Host host;
+  private final DrainedWorkloads workloads;
+  private final Uncordon action;
+
+  public UpgradeUncordon(KubeApi api, Host host, Uncordon action) {
+    this.api = api;
+    this.host = host;
+    this.workloads = new DrainedWorkloads(api, action.nodeName());
+    this.action = action;
+  }
+
+  @Override
+  public boolean check() {
+    return api.nodes()
+        .named(action.nodeName())
+        .filter(node ->
+            !node.labels().containsKey(UpgradeAction.DRAINED)
+                && !node.labels().containsKey(UpgradeAction.LABEL))
+        .isPresent();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    List<String> taints = api.nodes().named(action.nodeName()).map(Node::taints).orElse(List.of());
+    new NodeProof(
+            api,
+            host,
+            new VerifyNode(
+                action.nodeName(), Map.of(), taints, List.of(), action.broken(), action.accepted()))
+        .verify(progress);
+    workloads.endTurn(progress);
+    return "Ready";
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    if (workloads.isCordonedByUs()) {
+      throw new StepException(
+          Code.DRAIN,
+          "node " + action.nodeName() + " still has the label " + UpgradeAction.LABEL,
+          Next.kubectl("get node " + action.nodeName()).thenApply());
+    }
+  }
+
+  @Override
+  public boolean onlyWaits() {
+    return true;
+  }
+}

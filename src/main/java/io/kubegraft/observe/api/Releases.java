@@ -1,0 +1,62 @@
+package io.kubegraft.observe.api;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kubegraft.cluster.RunningVersions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Which releases of Kubernetes' own images a cluster runs.
+public final class Releases {
+  private static final List<String> COMPONENTS =
+      List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+  private final KubernetesClient client;
+  private final ConfigMaps configMaps;
+
+  Releases(KubernetesClient client, ConfigMaps configMaps) {
+    this.client = client;
+    this.configMaps = configMaps;
+  }
+
+  public RunningVersions read() {
+    Map<String, Set<String>> controlPlanes = new TreeMap<>();
+    for (Pod pod :
+        client
+            .pods()
+            .inNamespace("kube-system")
+            .withLabelIn("component", COMPONENTS.toArray(String[]::new))
+            .list()
+            .getItems()) {
+      versions(pod.getSpec().getContainers())
+          .forEach(version ->
+              controlPlanes
+                  .computeIfAbsent(FromApi.text(pod.getSpec().getNodeName()), _ -> new TreeSet<>())
+                  .add(version));
+    }
+    return new RunningVersions(
+        controlPlanes,
+        Optional.ofNullable(
+                client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get())
+            .flatMap(
+                set -> versions(set.getSpec().getTemplate().getSpec().getContainers()).findFirst()),
+        KubeadmConfig.imageRepository(configMaps.clusterConfiguration()));
+  }
+
+  private static Stream<String> versions(List<Container> containers) {
+    return containers.stream().map(container -> version(FromApi.text(container.getImage())));
+  }
+
+  /// `registry.k8s.io:443/kube-proxy:v1.35.4@sha256:…` is `v1.35.4`.
+  static String version(String image) {
+    String name = image.replaceFirst("@.*", "");
+    int colon = name.lastIndexOf(':');
+    return colon > name.lastIndexOf('/') ? name.substring(colon + 1) : "";
+  }
+}

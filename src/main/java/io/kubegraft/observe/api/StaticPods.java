@@ -1,0 +1,115 @@
+package io.kubegraft.observe.api;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kubegraft.problem.Next;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The static pods of a node: as its kubelet has them, and as it shows them in the API.
+///
+/// A kubelet of another minor version reads other pods from the same files, and starts all of them
+/// anew. The API shows the old ones until that has begun, so the kubelet itself is asked.
+public final class StaticPods {
+  private static final String HASH = "kubernetes.io/config.hash";
+  private static final String MIRROR = "kubernetes.io/config.mirror";
+
+  private static final String MARK = "kubegraft.io/mirror";
+
+  private final KubernetesClient client;
+  private final KubernetesClient once;
+  private final Writes writes;
+  private final Patches patches;
+
+  /// @param once for one try of a write
+  StaticPods(KubernetesClient client, KubernetesClient once, Writes writes, Patches patches) {
+    this.client = client;
+    this.once = once;
+    this.writes = writes;
+    this.patches = patches;
+  }
+
+  /// Has a node's kubelet look at the mirror of its API server's pod. What it finds outdated there
+  /// it replaces, but it looks only when something happens to the pod or the mirror, which after a
+  /// restart may be a minute later. The mark goes with the outdated mirror.
+  public void touchApiServer(String node) {
+    with(client, "component", "kube-apiserver").stream()
+        .filter(pod -> node.equals(pod.getSpec().getNodeName()))
+        .forEach(pod -> touch(pod, "outdated"));
+  }
+
+  /// The same for what of a control plane is not of that version yet. A kubelet that finds an old
+  /// static pod not quite gone puts the new one off for 10 to 15 s, unless something happens: so
+  /// each mark is another.
+  ///
+  /// @param turn another one each time
+  public void touchOlder(String node, String version, int turn) {
+    with(client, "tier", "control-plane").stream()
+        .filter(pod -> node.equals(pod.getSpec().getNodeName()))
+        .filter(pod ->
+            pod.getSpec().getContainers().stream()
+                .noneMatch(each -> Releases.version(FromApi.text(each.getImage())).equals(version)))
+        .forEach(pod -> touch(pod, "outdated-" + turn));
+  }
+
+  private void touch(Pod pod, String mark) {
+    String name = pod.getMetadata().getName();
+    writes.to(
+        "Pod kube-system/" + name,
+        Next.kubectl("-n kube-system get pod " + name + " -o yaml"),
+        () ->
+            patches.annotate(
+                once.pods().inNamespace("kube-system").withName(name), Map.of(MARK, mark)));
+  }
+
+  static List<Pod> with(KubernetesClient client, String label, String value) {
+    return client.pods().inNamespace("kube-system").withLabel(label, value).list().getItems();
+  }
+
+  /// What is not as it shall be; empty if each runs, is ready, and is shown as it is.
+  public Optional<String> missing(String node) {
+    Map<String, Pod> kubelets =
+        client
+            .getKubernetesSerialization()
+            .unmarshal(client.raw("/api/v1/nodes/" + node + "/proxy/pods"), PodList.class)
+            .getItems()
+            .stream()
+            .collect(Collectors.toMap(StaticPods::name, Function.identity(), (one, _) -> one));
+    List<Pod> shown =
+        client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()
+            .filter(pod -> pod.getMetadata().getAnnotations().containsKey(MIRROR))
+            .toList();
+    return missing(shown, kubelets);
+  }
+
+  static Optional<String> missing(List<Pod> shown, Map<String, Pod> kubelets) {
+    for (Pod mirror : shown) {
+      Pod pod = kubelets.get(name(mirror));
+      if (pod == null) {
+        return Optional.of("the kubelet has not read static pod " + name(mirror) + " yet");
+      }
+      if (!isReady(pod)) {
+        return Optional.of("static pod " + name(mirror) + " is not ready");
+      }
+      if (!FromApi.text(pod.getMetadata().getAnnotations().get(HASH))
+          .equals(FromApi.text(mirror.getMetadata().getAnnotations().get(HASH)))) {
+        return Optional.of("the API still shows the old pod of " + name(mirror));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String name(Pod pod) {
+    return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+  }
+
+  private static boolean isReady(Pod pod) {
+    return pod.getStatus() != null
+        && pod.getStatus().getConditions().stream()
+            .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
+  }
+}

@@ -1,0 +1,388 @@
+package io.kubegraft.plan;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.controlplane.ComponentDifferences;
+import io.kubegraft.plan.etcd.Backup;
+import io.kubegraft.plan.node.Evictions;
+import io.kubegraft.plan.node.HoldingBudgets;
+import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.LiveHosts;
+import io.kubegraft.plan.upgrade.LiveVersions;
+import io.kubegraft.plan.upgrade.Obstacles;
+import io.kubegraft.plan.upgrade.ReleaseSteps;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradePath;
+import io.kubegraft.plan.upgrade.UpgradePath.Pass;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.plan.upgrade.Waves;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Architecture;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// From a cluster and a version to the steps that lead from the one to the other. Pure, like {@link
+/// Planner}. {@link UpgradePath} says which versions lie on the way; of each pass over the cluster:
+///
+/// 1. Every host gets the programs and images that it will need: one from this machine, the others
+///    from that one. Nothing that runs is touched.
+/// 2. Control planes follow one by one, the one through which the cluster is read last.
+/// 3. Then the kubelets, one node after the other: cordon, drain, change, prove, uncordon. So a
+///    kubelet is never newer than an API server.
+public final class Upgrade {
+  private final ClusterSpec spec;
+  private final UpgradeFindings found;
+  private final UpgradeRequest wanted;
+  private final ClusterState state;
+  private final UpgradeAdmission admission;
+  private final LiveVersions versions;
+  private final StepList steps = new StepList();
+  private final LiveHosts hosts;
+  private final ReleaseSteps releaseSteps;
+  private final KubeletSteps kubeletSteps;
+
+  private Upgrade(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
+    this.spec = spec;
+    this.found = found;
+    this.wanted = wanted;
+    this.state = found.state();
+    this.admission = new UpgradeAdmission(spec, found, wanted);
+    this.versions = new LiveVersions(found);
+    this.hosts = new LiveHosts(spec, found);
+    this.releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions);
+    this.kubeletSteps = new KubeletSteps(steps, found, wanted, hosts, versions);
+  }
+
+  public static Plan plan(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
+    return new Upgrade(spec, found, wanted).plan();
+  }
+
+  private Plan plan() {
+    List<Refusal> refusals = admission.refusals(versions);
+    if (!refusals.isEmpty()) {
+      return refused(refusals);
+    }
+    List<Node> known =
+        state.nodes().stream().filter(node -> hosts.of(node.name()).isPresent()).toList();
+    Map<Minor, Version> releases = wanted.to().among(found.releases(), machines(known));
+    Optional<Refusal> impossible = backwards().or(() -> missing(known, releases));
+    if (impossible.isPresent()) {
+      return refused(List.of(impossible.get()));
+    }
+    Version target = Optional.ofNullable(releases.get(wanted.to().minor())).orElseThrow();
+    List<LeftOut> leftOut = admission.leftBehind(passes(names(known), target, releases), versions);
+    Set<String> behind = leftOut.stream().map(LeftOut::host).collect(Collectors.toSet());
+    List<HostSpec> going =
+        known.stream()
+            .flatMap(node -> hosts.of(node.name()).stream())
+            .filter(host -> wanted.covers(host.name()) && !behind.contains(host.name()))
+            .toList();
+    List<Pass> passes = passes(going.stream().map(HostSpec::nodeName).toList(), target, releases);
+    Set<String> drained = drained(going, passes);
+    Obstacles obstacles = new Obstacles(found, wanted, versions.oldestServer().minor(), drained);
+    List<Refusal> late =
+        Stream.of(
+                limited(passes),
+                tooFarBehind(going, target),
+                admission.etcdTooOld(target),
+                admission.room(
+                    new Waves(hosts, found.occupancy(), wanted.atOnce())
+                        .of(
+                            going.stream()
+                                .filter(host -> drained.contains(host.nodeName()))
+                                .toList())))
+            .flatMap(Optional::stream)
+            .collect(Collectors.toCollection(ArrayList::new));
+    late.addAll(admission.lostSettings());
+    late.addAll(obstacles.refusals());
+    if (!late.isEmpty()) {
+      return new Plan(List.of(), late, leftOut, List.of(), new TreeSet<>());
+    }
+    List<Note> notes = notes(drained, obstacles, target);
+    List<Step> before = kubeletSteps.unfinished(going, passes);
+    for (Pass pass : passes) {
+      Version kubeadm =
+          Objects.requireNonNull(releases.get(UpgradePath.kubeadm(pass.version().minor())));
+      before = pass(pass, kubeadm, going, before);
+    }
+    return new Plan(
+        steps.all(),
+        List.of(),
+        leftOut,
+        steps.all().isEmpty() ? done(going, target) : notes,
+        opens());
+  }
+
+  private static Plan refused(List<Refusal> refusals) {
+    return new Plan(List.of(), refusals, List.of(), List.of(), new TreeSet<>());
+  }
+
+  private static List<String> names(List<Node> nodes) {
+    return nodes.stream().map(Node::name).toList();
+  }
+
+  private static Set<Architecture> machines(Collection<Node> nodes) {
+    return nodes.stream()
+        .flatMap(node -> Architecture.parse(node.architecture()).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<Refusal> backwards() {
+    Version newest = versions.newestServer();
+    boolean older =
+        wanted
+            .to()
+            .exactly()
+            .map(version -> version.compareTo(newest) < 0)
+            .orElse(wanted.to().minor().compareTo(newest.minor()) < 0);
+    return older
+        ? Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "the cluster runs "
+                    + newest
+                    + ", and there is no way back to "
+                    + wanted.to()
+                    + ": an older API server may not understand what a newer one has stored",
+                Next.kubegraft("status").as("shows which versions run")))
+        : Optional.empty();
+  }
+
+  private Optional<Refusal> missing(List<Node> known, Map<Minor, Version> releases) {
+    Version server = versions.oldestServer();
+    List<Minor> needed =
+        UpgradePath.needed(server, versions.oldestKubelet(names(known)), wanted.to().minor());
+    if (needed.getFirst().compareTo(UpgradePath.FIRST) < 0) {
+      return Optional.of(
+          new Refusal(
+              Code.NOT_SUPPORTED,
+              "kubegraft upgrades to "
+                  + UpgradePath.FIRST
+                  + " and newer, and the cluster runs "
+                  + server,
+              Next.words(
+                  "bring all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
+    }
+    List<String> missing =
+        needed.stream()
+            .flatMap(minor -> Stream.of(minor, UpgradePath.kubeadm(minor)))
+            .distinct()
+            .filter(minor ->
+                Optional.ofNullable(releases.get(minor))
+                    // What runs already is not taken back.
+                    .filter(version ->
+                        !version.minor().equals(versions.newestServer().minor())
+                            || version.compareTo(versions.newestServer()) >= 0)
+                    .isEmpty())
+            .map(minor ->
+                minor.equals(wanted.to().minor()) ? wanted.to().toString() : minor.toString())
+            .toList();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "the way from %s to %s needs releases that are not in %s: %s"
+                    .formatted(server, wanted.to(), wanted.folder(), String.join(", ", missing)),
+                Next.here(
+                        "kubegraft fetch "
+                            + String.join(" ", missing)
+                            + " --into "
+                            + Shell.word(wanted.folder())
+                            + machines(known).stream()
+                                .sorted()
+                                .map(each -> " --arch " + each)
+                                .collect(Collectors.joining()))
+                    .thenApply()));
+  }
+
+  private List<Pass> passes(
+      Collection<String> nodes, Version target, Map<Minor, Version> releases) {
+    return UpgradePath.passes(
+        versions.oldestServer(),
+        versions.oldestKubelet(nodes),
+        target,
+        versions.isServedAt(target),
+        nodes.stream().allMatch(node -> versions.kubelet(node).compareTo(target) >= 0),
+        releases);
+  }
+
+  /// Nodes that an upgrade empties, by name. A patch release needs no drain.
+  private Set<String> drained(List<HostSpec> going, List<Pass> passes) {
+    return going.stream()
+        .map(HostSpec::nodeName)
+        .filter(node ->
+            passes.stream()
+                .anyMatch(pass ->
+                    pass.kubelets()
+                        && pass.version().minor().compareTo(versions.kubelet(node).minor()) > 0))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /// Control planes go first, and together.
+  private Optional<Refusal> limited(List<Pass> passes) {
+    List<String> others =
+        Newcomers.liveControlPlanes(spec, state).stream()
+            .map(HostSpec::name)
+            .filter(host -> !wanted.covers(host))
+            .toList();
+    return others.isEmpty() || passes.stream().noneMatch(Pass::controlPlanes)
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "the control planes are upgraded first, all of them, and --limit leaves out "
+                    + Many.names(others),
+                Next.words("upgrade the control planes: --limit with their group, or all hosts")));
+  }
+
+  private Optional<Refusal> tooFarBehind(List<HostSpec> going, Version target) {
+    Set<String> names = going.stream().map(HostSpec::nodeName).collect(Collectors.toSet());
+    List<String> stay =
+        state.nodes().stream()
+            .map(Node::name)
+            .filter(node -> !names.contains(node))
+            .filter(node ->
+                target.minor().minor() - versions.kubelet(node).minor().minor() > UpgradePath.SKEW)
+            .map(node -> node + " (" + versions.kubelet(node) + ")")
+            .toList();
+    return stay.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.VERSION_SKEW,
+                Many.names(stay)
+                    + " would stay behind, and a kubelet may be at most "
+                    + UpgradePath.SKEW
+                    + " minor versions older than the API servers",
+                wanted.limit().isPresent()
+                    ? Next.words("upgrade these nodes as well: leave out --limit")
+                    : Next.words("see to what keeps them back, or remove nodes that are gone")
+                        .then(Next.kubegraft("status"))));
+  }
+
+  private List<Step> pass(Pass pass, Version kubeadm, List<HostSpec> going, List<Step> before) {
+    List<Step> last = new ArrayList<>(releaseSteps.bring(pass, kubeadm, going, before));
+    last.addAll(before);
+    if (pass.controlPlanes()) {
+      last = controlPlanes(pass.version(), kubeadm, last);
+      versions.controlPlanesReach(pass.version());
+    }
+    return pass.kubelets() ? kubeletSteps.upgrade(pass.version(), going, last) : last;
+  }
+
+  /// The first one changes what all have in common. Where that is all that a run was cut off
+  /// before, the coordinator does it.
+  private List<Step> controlPlanes(Version version, Version kubeadm, List<Step> before) {
+    List<HostSpec> all = hosts.inTurn(Newcomers.liveControlPlanes(spec, state));
+    List<HostSpec> old =
+        all.stream().filter(host -> !versions.isControlPlaneAt(host.nodeName(), version)).toList();
+    boolean common = versions.isCommonAt(version) && old.size() < all.size();
+    List<HostSpec> changed = old.isEmpty() && !common ? List.of(all.getLast()) : old;
+    List<Step> last =
+        old.isEmpty()
+            ? before
+            : Backup.beforeUpgrading(steps, spec, state, before).map(List::of).orElse(before);
+    for (HostSpec host : changed) {
+      last =
+          List.of(
+              steps.add(
+                  host.name(),
+                  new UpgradeAction.ControlPlane(
+                      host.nodeName(),
+                      version.toString(),
+                      UpgradeAction.kubeadm(version.toString(), kubeadm.toString()),
+                      !common && host.equals(changed.getFirst())),
+                  new Disruption.Restarts("the API server", host.name()),
+                  all.size() == 1
+                      ? "it is the only one: the API is away for some seconds"
+                      : "the others serve meanwhile",
+                  last));
+    }
+    return last;
+  }
+
+  private List<Note> notes(Set<String> drained, Obstacles obstacles, Version target) {
+    Set<String> moving =
+        drained.stream()
+            .flatMap(node -> Evictions.leaving(found.occupancy().on(node)).stream())
+            .filter(pod -> !pod.ended())
+            .map(PodInfo::fullName)
+            .collect(Collectors.toSet());
+    List<Note> notes = new ArrayList<>(HoldingBudgets.notes(found.occupancy(), moving, false));
+    List<String> without =
+        state.nodes().stream()
+            .map(Node::name)
+            .filter(node -> hosts.of(node).filter(hosts::isReached).isEmpty())
+            .toList();
+    if (!without.isEmpty()) {
+      notes.add(
+          new Note(
+              Many.names(without)
+                  + (without.size() == 1 ? " is" : " are")
+                  + " not Ready, not in the inventory or can't be reached: the kubelet stays as it"
+                  + " is, and the image of the new kube-proxy must come from a registry"));
+    }
+    notes.addAll(obstacles.notes());
+    new TreeMap<>(found.controlPlanes())
+        .values().stream()
+            .filter(_ -> !versions.isServedAt(target))
+            .forEach(running ->
+                ComponentDifferences.changedByUpgrade(
+                        running, state.settings(), found.verdicts()::refuse)
+                    .ifPresent(notes::add));
+    notes.add(
+        new Note(
+            "etcd, containerd, the pod network and CoreDNS stay at their versions; look whether"
+                + " they support Kubernetes "
+                + target.minor()));
+    return notes;
+  }
+
+  private static List<Note> done(List<HostSpec> going, Version target) {
+    return going.isEmpty()
+        ? List.of()
+        : List.of(
+            new Note(
+                "Kubernetes "
+                    + target
+                    + " runs on "
+                    + Many.names(going.stream().map(HostSpec::name).toList())));
+  }
+
+  private SortedSet<String> opens() {
+    SortedSet<String> all =
+        steps.all().stream()
+            .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (!all.isEmpty()) {
+      all.add(state.api().coordinator());
+    }
+    return spec.withJumps(all);
+  }
+}

@@ -1,0 +1,373 @@
+package io.kubegraft.plan;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.controlplane.ApiSoundness;
+import io.kubegraft.plan.controlplane.ComponentDifferences;
+import io.kubegraft.plan.etcd.EtcdSoundness;
+import io.kubegraft.plan.node.BrokenDaemonSets;
+import io.kubegraft.plan.node.Capacity;
+import io.kubegraft.plan.node.Evictions;
+import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.upgrade.LiveVersions;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradePath.Pass;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// May this cluster be upgraded, and whose kubelet stays behind? Unknown is not healthy.
+final class UpgradeAdmission {
+  /// From this minor version on a kubelet ends on cgroup version 1, unless it is told not to.
+  private static final int ENDS_ON_CGROUP_1 = 35;
+
+  /// From this one on it asks the runtime for what containerd 1 does not know.
+  private static final int ENDS_WITH_CONTAINERD_1 = 38;
+
+  private static final String CGROUP_1 =
+      "the host has cgroup version 1 (needs 2 from 1." + ENDS_ON_CGROUP_1 + " on)";
+
+  private static final int KIB_IN_MIB = 1024;
+
+  /// Programs and archives of one release, and the programs that they replace.
+  private static final long MIB_NEEDED = 1024;
+
+  private final ClusterSpec spec;
+  private final UpgradeFindings found;
+  private final UpgradeRequest wanted;
+  private final ClusterState state;
+
+  UpgradeAdmission(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
+    this.spec = spec;
+    this.found = found;
+    this.wanted = wanted;
+    this.state = found.state();
+  }
+
+  /// Whatever the way is.
+  List<Refusal> refusals(LiveVersions versions) {
+    List<Refusal> refusals = new ArrayList<>();
+    ApiSoundness api = new ApiSoundness(spec, state, List.of());
+    api.always().ifPresent(refusals::add);
+    refusals.addAll(api.beforeGrowing());
+    new EtcdSoundness(spec, state, List.of()).always().ifPresent(refusals::add);
+    unfinished().ifPresent(refusals::add);
+    notSupported().ifPresent(refusals::add);
+    versions
+        .unknown()
+        .forEach((who, version) ->
+            refusals.add(
+                new Refusal(
+                    Code.VERSION_SKEW,
+                    who + " runs " + version + ", which is no released version of Kubernetes",
+                    Next.kubectl("get nodes -o wide"))));
+    refusals.addAll(controlPlanes());
+    BrokenDaemonSets.unknown(
+            state,
+            new Scope(
+                Optional.empty(),
+                Optional.empty(),
+                new Scope.Accepted(false, false, wanted.daemonSets())))
+        .ifPresent(refusals::add);
+    return refusals;
+  }
+
+  /// Settings of static pods that kubeadm does not know of, unless they have to go anyway.
+  List<Refusal> lostSettings() {
+    return new TreeMap<>(found.controlPlanes())
+        .values().stream()
+            .flatMap(running ->
+                ComponentDifferences.lost(running, state.settings(), found.verdicts()::refuse)
+                    .stream())
+            .toList();
+  }
+
+  private Optional<Refusal> unfinished() {
+    List<String> unfinished = Grafting.unfinished(state, Map.of());
+    return unfinished.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "the last change of this cluster is not finished: " + String.join("; ", unfinished),
+                Next.kubegraft("apply")));
+  }
+
+  private Optional<Refusal> notSupported() {
+    if (!EtcdHosts.isExternal(state)) {
+      return Optional.of(
+          new Refusal(
+              Code.NOT_SUPPORTED,
+              "kubeadm runs this cluster's etcd, and an upgrade would replace it, too. kubegraft"
+                  + " upgrades only clusters whose etcd runs as a service",
+              Next.on(state.api().coordinator(), "kubeadm upgrade plan")));
+    }
+    return Optional.empty();
+  }
+
+  /// Each must be there: kubeadm changes them one by one, and two must not be far apart.
+  private List<Refusal> controlPlanes() {
+    Map<String, HostSpec> hosts =
+        Newcomers.liveControlPlanes(spec, state).stream()
+            .collect(Collectors.toMap(HostSpec::nodeName, host -> host, (first, _) -> first));
+    List<Refusal> refusals = new ArrayList<>();
+    if (state.nodes().stream().noneMatch(Node::controlPlane)) {
+      refusals.add(
+          new Refusal(
+              Code.UPGRADE_REFUSED,
+              "no node has the label of a control plane",
+              Next.kubectl("get nodes --show-labels")));
+    }
+    for (Node node : state.nodes().stream().filter(Node::controlPlane).toList()) {
+      HostSpec host = hosts.get(node.name());
+      if (host == null) {
+        refusals.add(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "control plane "
+                    + node.name()
+                    + " is not in the inventory, and all must be upgraded",
+                Next.edit("the inventory", "add " + node.name() + " to kube_control_plane")));
+      } else if (!node.ready().isHealthy()) {
+        refusals.add(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "control plane " + host.name() + " is " + node.readiness(),
+                Next.kubectl("describe node " + node.name())));
+      } else if (!found.running().controlPlanes().containsKey(node.name())) {
+        refusals.add(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                host.name() + ": the API shows no static pods of its control plane",
+                Next.kubectl("-n kube-system get pods -l tier=control-plane -o wide")
+                    .as("a kubelet shows them a minute after a restart")));
+      } else if (hasNoRoom(host)) {
+        refusals.add(noRoom(host));
+      } else {
+        Optional.ofNullable(found.silent().get(host.name()))
+            .ifPresent(why ->
+                refusals.add(new Refusal(why.code(), host.name() + ": " + why.what(), why.next())));
+      }
+    }
+    return refusals;
+  }
+
+  private boolean hasNoRoom(HostSpec host) {
+    return Optional.ofNullable(found.kubelets().get(host.name()))
+        .filter(kubelet -> kubelet.freeKib() / KIB_IN_MIB < MIB_NEEDED)
+        .isPresent();
+  }
+
+  private Refusal noRoom(HostSpec host) {
+    return new Refusal(
+        Code.HOST_DISK,
+        "less than %d MB are free in /var/lib on %s".formatted(MIB_NEEDED, host.name()),
+        Next.on(host.name(), "df -h /var/lib").thenApply());
+  }
+
+  /// Nodes of the inventory whose kubelets can't go along, each with the reason; the others do.
+  List<LeftOut> leftBehind(List<Pass> passes, LiveVersions versions) {
+    List<LeftOut> all = new ArrayList<>();
+    for (HostSpec host : spec.hosts()) {
+      state
+          .node(host.nodeName())
+          .filter(_ -> Newcomers.isLiveNode(host, state))
+          .filter(node ->
+              passes.stream()
+                  .anyMatch(pass ->
+                      pass.kubelets()
+                          && versions.kubelet(node.name()).compareTo(pass.version()) < 0))
+          .flatMap(node -> leftBehind(host, node, passes, versions.kubelet(node.name())))
+          .ifPresent(all::add);
+    }
+    return all;
+  }
+
+  private Optional<LeftOut> leftBehind(
+      HostSpec host, Node node, List<Pass> passes, Version kubelet) {
+    return silent(host)
+        .or(() -> notReady(host, node))
+        .or(() ->
+            Optional.ofNullable(found.kubelets().get(host.name()))
+                .flatMap(setup -> unfit(host, node, setup, passes)))
+        .or(() ->
+            isDrained(kubelet, passes)
+                ? Evictions.heldBack(
+                    host.name(), found.occupancy().on(node.name()), wanted.eviction())
+                : Optional.empty());
+  }
+
+  /// A patch release needs no drain.
+  private static boolean isDrained(Version kubelet, List<Pass> passes) {
+    return passes.stream()
+        .anyMatch(pass -> pass.kubelets() && !pass.version().minor().equals(kubelet.minor()));
+  }
+
+  private Optional<LeftOut> silent(HostSpec host) {
+    return Optional.ofNullable(found.silent().get(host.name()))
+        .map(why -> new LeftOut(host.name(), why.code(), why.what(), why.next()));
+  }
+
+  private static Optional<LeftOut> notReady(HostSpec host, Node node) {
+    return node.ready().isHealthy()
+        ? Optional.empty()
+        : Optional.of(
+            new LeftOut(
+                host.name(),
+                Code.UPGRADE_REFUSED,
+                "its node is " + node.readiness(),
+                Next.kubectl("describe node " + node.name()).thenApply()));
+  }
+
+  private Optional<LeftOut> unfit(
+      HostSpec host, Node node, KubeletSetup kubelet, List<Pass> passes) {
+    if (kubelet.owner().isPresent()) {
+      return Optional.of(
+          new LeftOut(
+              host.name(),
+              Code.NOT_SUPPORTED,
+              "its kubelet is from the package "
+                  + kubelet.owner().get()
+                  + ", and kubegraft replaces only programs that no package owns",
+              Next.words("upgrade the package there, on the drained node").thenApply()));
+    }
+    List<String> refused =
+        passes.stream()
+            .filter(Pass::kubelets)
+            .flatMap(pass -> refused(host, node, kubelet, pass.version()))
+            .distinct()
+            .toList();
+    if (!refused.isEmpty()) {
+      return Optional.of(
+          new LeftOut(
+              host.name(),
+              Code.HOST_KUBELET,
+              "a newer kubelet would not start with its settings: " + String.join("; ", refused),
+              mend(host, kubelet, refused).thenApply()));
+    }
+    if (hasNoRoom(host)) {
+      Refusal why = noRoom(host);
+      return Optional.of(new LeftOut(host.name(), why.code(), why.what(), why.next()));
+    }
+    return Optional.empty();
+  }
+
+  private static Next mend(HostSpec host, KubeletSetup kubelet, List<String> refused) {
+    Optional<String> config =
+        kubelet.arguments().stream()
+            .filter(argument -> argument.startsWith("--config="))
+            .map(argument -> argument.substring("--config=".length()))
+            .reduce((_, last) -> last);
+    Next flags =
+        Next.on(host.name(), "systemctl cat kubelet").as("shows where its flags come from");
+    return refused.contains(CGROUP_1) && config.isPresent()
+        ? Next.on(
+                host.name(),
+                "echo 'failCgroupV1: false' >>"
+                    + Shell.word(config.get())
+                    + " && systemctl restart kubelet")
+            .as("accepts cgroup version 1 for now; the kernel's version 2 is better")
+            .then(refused.size() > 1 ? flags : Next.none())
+        : flags;
+  }
+
+  private Stream<String> refused(HostSpec host, Node node, KubeletSetup kubelet, Version version) {
+    List<String> reasons = new ArrayList<>();
+    found
+        .verdicts()
+        .kubelets()
+        .getOrDefault(version, Map.of())
+        .getOrDefault(host.name(), List.of())
+        .forEach(why -> reasons.add(why + " (" + version + ")"));
+    int minor = version.minor().minor();
+    if (minor >= ENDS_ON_CGROUP_1 && kubelet.cgroupVersion() == 1 && !kubelet.acceptsCgroup1()) {
+      reasons.add(CGROUP_1);
+    }
+    if (minor >= ENDS_WITH_CONTAINERD_1 && node.containerRuntime().startsWith("containerd://1.")) {
+      reasons.add(
+          node.containerRuntime().replace("://", " ")
+              + " is too old (needs 2.0 from 1."
+              + ENDS_WITH_CONTAINERD_1
+              + " on)");
+    }
+    return reasons.stream();
+  }
+
+  /// The oldest etcd beside which Kubernetes is supported, from its own kubeadm: it looks at that
+  /// only when a cluster is made.
+  Optional<Refusal> etcdTooOld(Version target) {
+    int minor = target.minor().minor();
+    Version least = new Version(new Minor(3, 5), minor < 34 ? 11 : minor < 35 ? 21 : 24);
+    List<String> old =
+        state.etcd().members().stream()
+            .filter(member ->
+                Version.parse(member.version())
+                    .filter(version -> version.compareTo(least) < 0)
+                    .isPresent())
+            .map(member -> member.name() + " (" + member.version() + ")")
+            .toList();
+    return old.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "Kubernetes %s needs etcd %s or newer, and these members are older: %s"
+                    .formatted(target.minor(), least.toString().substring(1), Many.names(old)),
+                Next.words("upgrade etcd with Kubespray first").thenApply()));
+  }
+
+  /// @param waves nodes that are empty at the same time
+  Optional<Refusal> room(List<List<HostSpec>> waves) {
+    if (wanted.pending()) {
+      return Optional.empty();
+    }
+    List<Set<String>> nodes =
+        waves.stream()
+            .map(wave -> wave.stream().map(HostSpec::nodeName).collect(Collectors.toSet()))
+            .toList();
+    List<List<PodInfo>> pods = Capacity.withoutEach(found.occupancy(), state, nodes);
+    Map<String, List<PodInfo>> without = new TreeMap<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      if (!pods.get(i).isEmpty()) {
+        without.put(Many.names(nodes.get(i).stream().sorted().toList()), pods.get(i));
+      }
+    }
+    return without.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.NO_ROOM,
+                without.entrySet().stream()
+                    .limit(Many.ALL_UP_TO)
+                    .map(each ->
+                        "while %s is away, the other nodes have no room for %s"
+                            .formatted(
+                                each.getKey(), Many.names(PodInfo.workloads(each.getValue()))))
+                    .collect(Collectors.joining("\n")),
+                Next.words("add a node first, or upgrade fewer at once")
+                    .then(
+                        Next.applyWith("--accept-pending")
+                            .as("if these pods may wait (Pending) meanwhile"))));
+  }
+}

@@ -1,0 +1,262 @@
+package io.kubegraft.plan.step;
+
+import io.kubegraft.problem.Code;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a step does to bring a host in service to another version of Kubernetes.
+public sealed interface UpgradeAction extends Action {
+  /// Label of a node that an upgrade has cordoned, and will uncordon.
+  String LABEL = "kubegraft.io/upgrading";
+
+  /// Label of a node whose turn is over, while the workloads that it had are waited for.
+  String DRAINED = "kubegraft.io/drained";
+
+  /// To which version, such as `v1.36.3`.
+  String version();
+
+  /// Where a release lies on a host until it is in use, and the programs that it replaced.
+  static String folder(String version) {
+    return "/var/lib/kubegraft/" + version;
+  }
+
+  /// The name of the kubeadm that upgrades control planes, in the {@link #folder} of a version.
+  ///
+  /// @param own the version of that kubeadm
+  static String kubeadm(String version, String own) {
+    return version.equals(own) ? "kubeadm" : "kubeadm-" + own;
+  }
+
+  /// A program or an image of a release.
+  ///
+  /// @param name of the file on hosts
+  /// @param source its path on this machine, from the folder of the release
+  /// @param image by which name the cluster runs it; empty if it is a program
+  record ReleasedFile(
+      String name, String source, String sha256, long bytes, Optional<String> image) {}
+
+  /// Sends a release from this machine to a host: programs beside those that run, and images to its
+  /// containerd.
+  ///
+  /// @param folder on this machine
+  /// @param platform as the runtime calls the host's, such as `linux/amd64`
+  record SendRelease(String version, String folder, String platform, List<ReleasedFile> files)
+      implements UpgradeAction {
+    public SendRelease {
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public String kind() {
+      return "release";
+    }
+
+    @Override
+    public String inWords() {
+      return "bring the programs and images of "
+          + version
+          + " from "
+          + folder
+          + " ("
+          + Sizes.inWords(files.stream().mapToLong(ReleasedFile::bytes).sum())
+          + ")";
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return planned(version, files.stream().filter(file -> file.image().isEmpty()), folder);
+    }
+  }
+
+  /// Copies the programs of a release from a host that has them, beside those that run.
+  ///
+  /// @param donor inventory name
+  /// @param address by which other hosts reach this one; empty if that is not known
+  record CopyRelease(String version, String donor, String address, List<ReleasedFile> files)
+      implements UpgradeAction {
+    public CopyRelease {
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public String kind() {
+      return "programs";
+    }
+
+    @Override
+    public String inWords() {
+      return "copy "
+          + String.join(", ", files.stream().map(ReleasedFile::name).toList())
+          + " "
+          + version
+          + " from "
+          + donor;
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return planned(version, files.stream(), donor);
+    }
+
+    @Override
+    public List<String> others() {
+      return List.of(donor);
+    }
+  }
+
+  private static List<PlannedFile> planned(
+      String version, Stream<ReleasedFile> files, String from) {
+    return files
+        .map(file ->
+            new PlannedFile(folder(version) + "/" + file.name(), from, "as it is", file.bytes()))
+        .toList();
+  }
+
+  /// `kubeadm upgrade` on a control plane.
+  ///
+  /// @param kubeadm the name of its program
+  /// @param first whether it is the one that changes what the cluster has in common
+  record ControlPlane(String nodeName, String version, String kubeadm, boolean first)
+      implements UpgradeAction {
+    /// Whether its kubeadm is that of a newer release.
+    public boolean borrowsKubeadm() {
+      return !kubeadm.equals("kubeadm");
+    }
+
+    @Override
+    public String kind() {
+      return "control-plane";
+    }
+
+    @Override
+    public String inWords() {
+      return "bring the API server, controller manager and scheduler to "
+          + version
+          + " ("
+          + kubeadm
+          + " upgrade "
+          + (first ? "apply" : "node")
+          + ")";
+    }
+  }
+
+  /// No new pod comes to a node until it is done.
+  record Cordon(String nodeName, String version) implements UpgradeAction {
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String kind() {
+      return "cordon";
+    }
+
+    @Override
+    public String inWords() {
+      return "cordon the node until it is upgraded";
+    }
+  }
+
+  /// Its pods are evicted.
+  record Drain(String nodeName, String version, Eviction eviction) implements UpgradeAction {
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String kind() {
+      return "drain";
+    }
+
+    /// A budget or a pod that never ends is its own node's matter.
+    @Override
+    public boolean setsAside(Code failure) {
+      return failure == Code.DRAIN;
+    }
+
+    @Override
+    public String inWords() {
+      return "drain the node (up to " + eviction.seconds() + " s)";
+    }
+  }
+
+  /// Puts the new kubelet in the place of the old one, with the programs beside it.
+  ///
+  /// @param programs of the release that are replaced where the host has them
+  record Kubelet(String nodeName, String version, List<String> programs) implements UpgradeAction {
+    public Kubelet {
+      programs = List.copyOf(programs);
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String kind() {
+      return "new-kubelet";
+    }
+
+    @Override
+    public String inWords() {
+      return "restart the kubelet as " + version + "; the old one comes back if it does not start";
+    }
+  }
+
+  /// The node is proven, and takes pods again.
+  ///
+  /// @param broken DaemonSets whose pod is ready on no node
+  /// @param accepted those that the operator does not wait for
+  record Uncordon(String nodeName, String version, List<String> broken, List<String> accepted)
+      implements UpgradeAction {
+    public Uncordon {
+      broken = List.copyOf(broken);
+      accepted = List.copyOf(accepted);
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String kind() {
+      return "uncordon";
+    }
+
+    @Override
+    public String inWords() {
+      return "uncordon the node when it and its DaemonSets' pods are Ready; wait until the"
+          + " evicted workloads are as ready as before";
+    }
+  }
+
+  /// The operator's own check, run where kubegraft runs.
+  ///
+  /// @param nodes that have just been upgraded
+  record Check(String version, List<String> nodes, String command) implements UpgradeAction {
+    public Check {
+      nodes = List.copyOf(nodes);
+    }
+
+    /// One of the nodes may have been set aside.
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return true;
+    }
+
+    @Override
+    public String kind() {
+      return "check";
+    }
+
+    @Override
+    public String inWords() {
+      return String.join(" ", "run here: " + command, version, String.join(" ", nodes)).strip();
+    }
+  }
+}

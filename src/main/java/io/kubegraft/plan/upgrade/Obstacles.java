@@ -1,0 +1,210 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.ApiUse;
+import io.kubegraft.cluster.Component;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Release;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What would break somewhere on the way, and concerns the cluster as a whole. All of it is told at
+/// once, before the first version is touched.
+///
+/// @param from the minor version of the oldest API server
+/// @param drained names of the nodes that are emptied on the way
+public record Obstacles(
+    UpgradeFindings found, UpgradeRequest wanted, Minor from, Set<String> drained) {
+  public List<Refusal> refusals() {
+    return Stream.of(damaged(), removedApis(), unread(), settings(), deadWebhooks())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<Refusal> damaged() {
+    return found.releases().stream().flatMap(release -> damaged(release).stream()).toList();
+  }
+
+  private Optional<Refusal> damaged(Release release) {
+    List<String> files =
+        release.files().stream()
+            .map(Release.Stored::shown)
+            .filter(found.verdicts().damaged()::contains)
+            .toList();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "these files can't be read, or have another checksum than SHA256SUMS beside them: "
+                    + String.join(", ", files),
+                Next.here("rm " + Shell.words(files))
+                    .then(
+                        Next.here(
+                            "kubegraft fetch %s --into %s --arch %s"
+                                .formatted(
+                                    release.version(),
+                                    Shell.word(wanted.folder()),
+                                    release.architecture())))
+                    .thenApply()));
+  }
+
+  private boolean isOnTheWay(Minor minor) {
+    return minor.compareTo(from) > 0 && minor.compareTo(wanted.to().minor()) <= 0;
+  }
+
+  private List<Refusal> removedApis() {
+    List<ApiUse.DeprecatedApi> used =
+        found.use().deprecated().stream()
+            .filter(api -> Minor.parse(api.removedIn()).filter(this::isOnTheWay).isPresent())
+            .filter(api -> !wanted.removedApis().contains(api.groupVersion()))
+            .toList();
+    return used.isEmpty()
+        ? List.of()
+        : List.of(
+            new Refusal(
+                Code.REMOVED_API,
+                "since the API servers were started, clients have used APIs that go away:\n"
+                    + used.stream()
+                        .map(api ->
+                            "%s %s: removed in %s"
+                                .formatted(api.groupVersion(), api.resource(), api.removedIn()))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining("\n")),
+                Next.words("update these clients; an audit log names them (k8s.io/removed-release)")
+                    .then(
+                        Next.applyWith(
+                                used.stream()
+                                    .map(api ->
+                                        "--accept-removed-api " + Shell.word(api.groupVersion()))
+                                    .distinct()
+                                    .sorted()
+                                    .collect(Collectors.joining(" ")))
+                            .as("afterwards: an API server remembers the use until it restarts"))));
+  }
+
+  private List<Refusal> unread() {
+    return new TreeMap<>(found.use().unread())
+        .entrySet().stream()
+            .filter(_ -> isOnTheWay(from.next()))
+            .map(server ->
+                new Refusal(
+                    Code.REMOVED_API,
+                    "the API server on %s does not tell which APIs are in use (/metrics): %s"
+                        .formatted(server.getKey(), server.getValue()),
+                    Next.kubegraft("status").thenApply()))
+            .toList();
+  }
+
+  /// Only kubeadm-config counts: the new static pods are made from it.
+  private List<Refusal> settings() {
+    Map<String, Version> first = new LinkedHashMap<>();
+    found.verdicts().components().stream()
+        .filter(this::isConfigured)
+        .forEach(it ->
+            first.putIfAbsent(
+                it.component().section() + ".extraArgs: " + it.setting().words(), it.version()));
+    return first.isEmpty()
+        ? List.of()
+        : List.of(
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                "a newer control plane would not start with these settings of ConfigMap kubeadm-config:\n"
+                    + first.entrySet().stream()
+                        .map(it -> it.getKey() + " (" + it.getValue() + ")")
+                        .collect(Collectors.joining("\n")),
+                Next.kubectl("-n kube-system edit configmap kubeadm-config")
+                    .as("take them out, and out of the inventory's variables")
+                    .thenApply()));
+  }
+
+  private boolean isConfigured(Verdicts.OfComponent verdict) {
+    String flag = verdict.setting().flag();
+    return configured(verdict.component(), flag).stream()
+        .anyMatch(value -> verdict.setting().isIn(flag, value));
+  }
+
+  private List<String> configured(Component.Name name, String flag) {
+    return Optional.ofNullable(found.state().settings().components().get(name))
+        .map(component -> component.flags().getOrDefault(flag, List.of()))
+        .orElse(List.of());
+  }
+
+  private List<Refusal> deadWebhooks() {
+    return found.use().webhooks().stream()
+        .filter(hook -> hook.judgesItself() && isSilentInADrain(hook))
+        .map(hook ->
+            new Refusal(
+                Code.UPGRADE_REFUSED,
+                inWords(hook) + ". It would block its own next pod, too",
+                Next.words("give it ready pods on two nodes")
+                    .then(uncordons())
+                    .then(
+                        Next.kubectl("edit " + Shell.word(hook.configuration()))
+                            .as("or set failurePolicy: Ignore"))
+                    .thenApply()))
+        .toList();
+  }
+
+  private Next uncordons() {
+    return Next.all(
+        found.state().nodes().stream()
+            .filter(node -> node.unschedulable() && node.labels().containsKey(UpgradeAction.LABEL))
+            .map(node ->
+                Next.kubectl("uncordon " + node.name()).as("the last run left it cordoned")));
+  }
+
+  private boolean isSilentInADrain(ApiUse.Webhook hook) {
+    return !drained.isEmpty() && hook.nodes().size() < 2 && drained.containsAll(hook.nodes());
+  }
+
+  private static String inWords(ApiUse.Webhook hook) {
+    return "%s would block pods during a drain: its Service %s has %s"
+        .formatted(
+            hook.configuration(),
+            hook.service(),
+            hook.nodes().isEmpty()
+                ? "no ready pod"
+                : "ready pods only on " + Many.names(hook.nodes()));
+  }
+
+  /// What may be in the way, and only the operator can tell.
+  public List<Note> notes() {
+    List<Note> notes = new ArrayList<>();
+    found.use().webhooks().stream()
+        .filter(this::isSilentInADrain)
+        .forEach(hook -> notes.add(new Note(inWords(hook) + ". Its selectors say which pods")));
+    if (isOnTheWay(from.next())
+        && configured(Component.Name.API_SERVER, "runtime-config").stream()
+            .anyMatch(value -> value.matches(".*(alpha|beta|api/all).*"))) {
+      notes.add(
+          new Note(
+              "--runtime-config may turn beta or alpha APIs on. Their use is seen only once they"
+                  + " are deprecated: look in the release notes whether they go on the way, and"
+                  + " whether their objects must be deleted first"));
+    }
+    if (!found.verdicts().unasked().isEmpty()) {
+      notes.add(
+          new Note(
+              "it is not known whether these accept the cluster's settings, because they could not be"
+                  + " asked on this machine: "
+                  + Many.names(found.verdicts().unasked())));
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,37 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.plan.step.Eviction;
+import java.util.Optional;
+import java.util.Set;
+
+/// What was asked for.
+///
+/// @param folder with the releases, as it was typed
+/// @param limit inventory names of those whose kubelets may be changed (`--limit`); empty means all
+/// @param atOnce so many workers are away at the same time, once the first ones are done
+/// @param check the operator's command that is run after each step of the way (`--check`)
+/// @param pending whether pods may wait while their node is upgraded (`--accept-pending`)
+/// @param daemonSets `namespace/name` of those whose pods nodes may go without
+///   (`--accept-daemonset`)
+/// @param removedApis `group/version` of those that may go although they were used
+///   (`--accept-removed-api`)
+public record UpgradeRequest(
+    WantedVersion to,
+    String folder,
+    Optional<Set<String>> limit,
+    int atOnce,
+    Optional<String> check,
+    Eviction eviction,
+    boolean pending,
+    Set<String> daemonSets,
+    Set<String> removedApis) {
+  public UpgradeRequest {
+    limit = limit.map(Set::copyOf);
+    daemonSets = Set.copyOf(daemonSets);
+    removedApis = Set.copyOf(removedApis);
+  }
+
+  public boolean covers(String host) {
+    return limit.map(hosts -> hosts.contains(host)).orElse(true);
+  }
+}

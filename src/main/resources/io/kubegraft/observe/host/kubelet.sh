@@ -1,0 +1,17 @@
+# How this host's kubelet is started, and what another one would find here. Prints one fact a line.
+set -u
+pid=$(systemctl show -p MainPID kubelet.service 2>/dev/null | sed 's/.*=//')
+program=$(systemctl cat kubelet.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1)
+echo "program $program"
+echo "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/owner \1/p' | head -n 1
+if [ "${pid:-0}" != 0 ]; then
+  tr '\n\000' ' \n' <"/proc/$pid/cmdline" | sed -n '2,$s/^/argument /p'
+fi
+config=$(tr '\n\000' ' \n' <"/proc/${pid:-0}/cmdline" 2>/dev/null | sed -n 's/^--config=//p' | tail -n 1)
+[ ! -r "$config" ] || echo "config $(base64 <"$config" | tr -d '\n')"
+case $(stat -f -c %T /sys/fs/cgroup 2>/dev/null) in
+  cgroup2fs) echo 'cgroup 2' ;;
+  tmpfs) echo 'cgroup 1' ;;
+esac
+echo "free $(df -kP /var/lib | sed -n '2s/^[^ ]* *[0-9]* *[0-9]* *\([0-9]*\).*/\1/p')"
+echo end

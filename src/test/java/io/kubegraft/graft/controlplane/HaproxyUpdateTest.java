@@ -1,0 +1,112 @@
+package io.kubegraft.graft.controlplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.call.TlsDoor;
+import io.kubegraft.observe.host.LocalHost;
+import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
+import io.kubegraft.remote.FreePort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A real haproxy before two real TLS servers.
+class HaproxyUpdateTest {
+  @TempDir private Path keys;
+  @TempDir private Path folder;
+  private TlsDoor doors;
+  private RootedHost host;
+  private Process haproxy;
+  private String first = "";
+  private String second = "";
+
+  @BeforeEach
+  void aHaproxyThatLeadsToTheFirst() throws IOException {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    assumeTrue(Files.exists(Path.of("/usr/sbin/haproxy")), "haproxy is not on this machine");
+    doors = new TlsDoor(keys);
+    doors.pair("s1", "IP:127.0.0.1");
+    doors.pair("s2", "IP:127.0.0.1");
+    first = "127.0.0.1:" + doors.open("s1");
+    second = "127.0.0.1:" + doors.open("s2");
+    host = new RootedHost("k8s-node1", folder).withProcesses();
+    int port = FreePort.next();
+    host.file(
+        HaproxyConfig.PATH,
+        """
+        defaults
+          mode tcp
+          timeout connect 2s
+          timeout client 20s
+          timeout server 20s
+        listen api
+          bind 127.0.0.1:%d
+          balance roundrobin
+          server k8s-node1 %s
+        """
+            .formatted(port, first));
+    haproxy =
+        new ProcessBuilder(
+                "/usr/sbin/haproxy", "-W", "-db", "-f", host.path(HaproxyConfig.PATH).toString())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("log").toFile())
+            .start();
+    Awaitility.await("haproxy answers")
+        .atMost(Duration.ofSeconds(10))
+        .until(() -> update(Map.of("k8s-node1", first)).check());
+  }
+
+  @AfterEach
+  void end() throws InterruptedException {
+    if (haproxy != null) {
+      haproxy.destroy();
+      if (!haproxy.waitFor(10, TimeUnit.SECONDS)) {
+        haproxy.destroyForcibly();
+      }
+    }
+    if (doors != null) {
+      doors.close();
+    }
+  }
+
+  private HaproxyUpdate update(Map<String, String> servers) {
+    return new HaproxyUpdate(host, new HaproxyServers(servers));
+  }
+
+  @Test
+  void aNewServerIsReachedThroughTheHaproxyThatGoesOn() {
+    HaproxyUpdate both = update(Map.of("k8s-node1", first, "k8s-node2", second));
+    assertThat(both.check()).isFalse();
+
+    assertThat(both.act((_, _, _) -> {})).isEqualTo("haproxy uses k8s-node1, k8s-node2");
+    both.verify((_, _, _) -> {});
+
+    assertThat(haproxy.isAlive()).isTrue();
+  }
+
+  @Test
+  void aFileThatHaproxyRefusesIsPutBack() {
+    String broken = host.text(HaproxyConfig.PATH) + "  no-such-word\n";
+    host.file(HaproxyConfig.PATH, broken);
+
+    assertThatThrownBy(
+            () -> update(Map.of("k8s-node1", first, "k8s-node2", second)).act((_, _, _) -> {}))
+        .isInstanceOf(StepException.class)
+        .hasMessageContaining("no-such-word")
+        .hasMessageContaining("the old one was put back");
+    assertThat(host.text(HaproxyConfig.PATH)).isEqualTo(broken);
+    assertThat(haproxy.isAlive()).isTrue();
+  }
+}

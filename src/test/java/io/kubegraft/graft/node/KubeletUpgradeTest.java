@@ -1,0 +1,107 @@
+package io.kubegraft.graft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.plan.step.UpgradeAction;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The real script on a host under a scratch folder; what the node then runs is the API's word.
+@Timeout(60)
+class KubeletUpgradeTest extends AgainstFakeApi {
+  private static final String NEW = "/var/lib/kubegraft/v1.36.3/";
+
+  @TempDir private Path folder;
+  private RootedHost host = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
+
+  @BeforeEach
+  void aNodeWithARelease() {
+    host = new RootedHost("k8s-node4", folder);
+    host.tool(
+        "systemctl",
+        """
+        case $1 in
+          cat) printf '[Service]\\nExecStart=/usr/local/bin/kubelet \\\\\\n  $KUBELET_ARGS\\n' ;;
+          restart) echo "$2" >>/run/restarted ;;
+        esac
+        """);
+    host.tool("journalctl", "echo unknown flag");
+    host.tool("kubelet", "echo old");
+    host.tool("kubeadm", "echo old");
+    for (String program : List.of("kubelet", "kubeadm", "kubectl")) {
+      host.file(NEW + program, "new");
+    }
+    fake.put(
+        "/api/v1/nodes/node4/proxy/pods",
+        "{\"kind\":\"PodList\",\"apiVersion\":\"v1\",\"items\":[]}");
+  }
+
+  private static void runs(String version) {
+    fake.put(
+        "/api/v1/nodes/node4",
+        """
+        {"kind": "Node", "apiVersion": "v1",
+         "metadata": {"name": "node4", "creationTimestamp": "2026-11-23T03:47:09Z"}, "spec": {},
+         "status": {"nodeInfo": {"kubeletVersion": "%s"},
+                    "conditions": [{"type": "Ready", "status": "True"}]}}
+        """
+            .formatted(version));
+  }
+
+  private KubeletUpgrade upgrade() {
+    return new KubeletUpgrade(
+        api,
+        host,
+        new UpgradeAction.Kubelet("node4", "v1.36.3", List.of("kubelet", "kubeadm", "kubectl")),
+        Duration.ofMillis(400));
+  }
+
+  @Test
+  void theNewProgramsTakeThePlacesOfTheOldOnesAndNoOthers() {
+    runs("v1.36.3");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/usr/local/bin/kubelet")).isEqualTo("new");
+    assertThat(host.text("/usr/local/bin/kubeadm")).isEqualTo("new");
+    assertThat(host.path("/usr/local/bin/kubelet")).isExecutable();
+    assertThat(host.has("/usr/local/bin/kubectl")).isFalse();
+    assertThat(host.text("/run/restarted")).isEqualTo("kubelet.service\n");
+  }
+
+  @Test
+  void whereTheNewKubeletDoesNotComeUpTheOldOneRunsAgain() {
+    runs("v1.35.4");
+
+    StepException failure =
+        catchThrowableOfType(StepException.class, () -> upgrade().act((_, _, _) -> {}));
+
+    assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
+    assertThat(host.text("/run/restarted").lines()).hasSize(2);
+    assertThat(failure)
+        .hasMessageContaining("kubelet v1.35.4 runs there again")
+        .hasMessageContaining("unknown flag");
+  }
+
+  /// Killed after the programs were changed and before the restart.
+  @Test
+  void doneOnceMoreItKeepsTheProgramThatRanBefore() {
+    runs("v1.36.3");
+    upgrade().act((_, _, _) -> {});
+    runs("v1.35.4");
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).isInstanceOf(StepException.class);
+
+    assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
+  }
+}

@@ -1,0 +1,68 @@
+package io.kubegraft.observe.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.observe.call.ObserveException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// What a host tells of how its kubelet is started.
+class KubeletProbeTest {
+  private static KubeletSetup read(String config, String... lines) {
+    return KubeletProbe.parse(
+        "k8s-node4",
+        "program /usr/bin/kubelet\nconfig "
+            + Base64.getEncoder().encodeToString(config.getBytes(StandardCharsets.UTF_8))
+            + "\n"
+            + String.join("\n", lines)
+            + "\nend\n");
+  }
+
+  @Test
+  void flagsComeFromItsCommandLineAndGatesFromItsConfiguration() {
+    KubeletSetup setup =
+        read(
+            """
+            kind: KubeletConfiguration
+            featureGates:
+              NodeSwap: true
+              CPUManager: false
+            failCgroupV1: false
+            """,
+            "owner kubelet",
+            "argument --config=/var/lib/kubelet/config.yaml",
+            "argument --v=2",
+            "cgroup 1",
+            "free 52428800");
+
+    assertThat(setup.program()).isEqualTo("/usr/bin/kubelet");
+    assertThat(setup.owner()).contains("kubelet");
+    assertThat(setup.arguments())
+        .isEqualTo(List.of("--config=/var/lib/kubelet/config.yaml", "--v=2"));
+    assertThat(setup.gates()).isEqualTo(Map.of("NodeSwap", true, "CPUManager", false));
+    assertThat(setup.cgroupVersion()).isEqualTo(1);
+    assertThat(setup.acceptsCgroup1()).isTrue();
+    assertThat(setup.freeKib()).isEqualTo(52_428_800);
+  }
+
+  @Test
+  void aConfigurationThatSaysNothingSetsNothing() {
+    KubeletSetup setup = read("", "cgroup 2");
+
+    assertThat(setup.gates()).isEmpty();
+    assertThat(setup.acceptsCgroup1()).isFalse();
+    assertThat(setup.owner()).isEmpty();
+  }
+
+  @Test
+  void halfAnAnswerIsNone() {
+    assertThatThrownBy(() -> KubeletProbe.parse("k8s-node4", "program /usr/bin/kubelet\n"))
+        .isInstanceOf(ObserveException.class)
+        .hasMessageContaining("k8s-node4");
+  }
+}

@@ -1,0 +1,300 @@
+package io.kubegraft.plan;
+
+import static io.kubegraft.plan.Plans.action;
+import static io.kubegraft.plan.Plans.before;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.Reach;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.role.HostReferences;
+import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
+import io.kubegraft.plan.step.ControlPlaneAction.KeepalivedPeers;
+import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
+import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
+import io.kubegraft.plan.step.Step;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// keepalived, haproxy and kube-vip on the control planes follow them.
+class ApiFrontsTest {
+  private static final String ADDRESS = "10.200.70.10";
+  private static final Set<String> BOTH = Set.of("haproxy", "keepalived");
+  private static final String THREE =
+      """
+      [all]
+      k8s-node1 ip=10.200.70.11
+      k8s-node2 ip=10.200.70.12
+      k8s-node3 ip=10.200.70.13
+      [kube_control_plane]
+      k8s-node1
+      k8s-node2
+      k8s-node3
+      """;
+
+  private final Clusters cluster = new Clusters();
+
+  ApiFrontsTest() {
+    cluster.version = "v1.35.4";
+    cluster.configApiVersion = "kubeadm.k8s.io/v1beta4";
+    cluster.read();
+    cluster.endpoints = List.of();
+    cluster.etcdCertFile = Optional.empty();
+    cluster.etcdModels.clear();
+    cluster.certSans.clear();
+    cluster.endpoint = Optional.of(ADDRESS + ":8443");
+    cluster.server("k8s-node1", 11, List.of("https://127.0.0.1:2379"));
+    for (int number : new int[] {2, 3}) {
+      cluster.seen(
+          "k8s-node" + number,
+          10 + number,
+          facts -> facts.reaches.put(ADDRESS + ":8443", Reach.OPEN));
+    }
+    front(new ApiFront(BOTH, BOTH, servers(1), List.of(ADDRESS), List.of(), List.of()));
+  }
+
+  private void front(ApiFront front) {
+    cluster.front("k8s-node1", front);
+  }
+
+  private static List<String> servers(int... numbers) {
+    return java.util.Arrays.stream(numbers)
+        .mapToObj(number -> "10.200.70.1" + number + ":6443")
+        .toList();
+  }
+
+  private Plan plan() {
+    ClusterSpec spec = Specs.of(THREE);
+    return Planner.plan(spec, cluster.state(), cluster.models(), Scope.everything());
+  }
+
+  @Test
+  void aNewControlPlaneGetsItsPartWhenTheOthersLeadToIt() {
+    Plan plan = plan();
+
+    assertThat(plan.leftOut()).isEmpty();
+    assertThat(action(plan, "haproxy/k8s-node1"))
+        .isEqualTo(
+            new HaproxyServers(
+                Map.of(
+                    "k8s-node1",
+                    "10.200.70.11:6443",
+                    "k8s-node2",
+                    "10.200.70.12:6443",
+                    "k8s-node3",
+                    "10.200.70.13:6443")));
+    assertThat(before(plan, "haproxy/k8s-node1")).contains("join/k8s-node2", "join/k8s-node3");
+    assertThat(before(plan, "share-address/k8s-node3")).contains("haproxy/k8s-node1");
+    assertThat(before(plan, "verify/k8s-node3")).contains("share-address/k8s-node3");
+    assertThat(action(plan, "share-address/k8s-node3"))
+        .isInstanceOfSatisfying(
+            ShareAddress.class,
+            share -> {
+              assertThat(share.parts()).containsExactly("haproxy", "keepalived");
+              assertThat(share.addresses()).containsExactly(ADDRESS);
+              assertThat(share.holders()).containsExactly("k8s-node1");
+            });
+  }
+
+  /// A run may have been cut off between the file and its reload.
+  @Test
+  void aHaproxyWhoseFileIsRightIsToldAllTheSame() {
+    front(new ApiFront(BOTH, BOTH, servers(1, 2, 3), List.of(ADDRESS), List.of(), List.of()));
+
+    assertThat(plan().steps()).extracting(Step::id).contains("haproxy/k8s-node1");
+  }
+
+  /// Which versions a distribution still has changes from week to week.
+  @Test
+  void itsProgramsAreInstalledInTheVersionThatItsSystemHas() {
+    assertThat(action(plan(), "packages/k8s-node2"))
+        .isEqualTo(new Action.InstallPackages(Map.of("haproxy", "", "keepalived", "")));
+  }
+
+  @Test
+  void nobodyIsAskedToTellABalancerThatIsOurs() {
+    assertThat(plan().notes().toString()).doesNotContain("load balancer");
+  }
+
+  @Test
+  void whereKeepalivedListsItsPeersTheyLearnOfEachOther() {
+    front(
+        new ApiFront(
+            Set.of("keepalived"),
+            Set.of(),
+            List.of(),
+            List.of(ADDRESS),
+            List.of("10.200.70.19"),
+            List.of()));
+
+    Plan plan = plan();
+
+    assertThat(action(plan, "keepalived/k8s-node1"))
+        .isEqualTo(new KeepalivedPeers(List.of("10.200.70.12", "10.200.70.13"), List.of()));
+    assertThat(((ShareAddress) action(plan, "share-address/k8s-node2")).peers())
+        .containsExactly("10.200.70.11", "10.200.70.13");
+  }
+
+  @Test
+  void aHaproxyThatHasTheNamesOfNodesIsKnownAsWell() {
+    front(
+        new ApiFront(
+            Set.of("haproxy"), BOTH, List.of("k8s-node1:6443"), List.of(), List.of(), List.of()));
+
+    assertThat(plan().steps()).extracting(Step::id).contains("haproxy/k8s-node1");
+  }
+
+  @Test
+  void programsThatServeSomethingElseAreLeftAlone() {
+    front(
+        new ApiFront(
+            BOTH,
+            BOTH,
+            List.of("10.200.70.11:30080"),
+            List.of("10.200.70.99"),
+            List.of(),
+            List.of()));
+
+    assertThat(plan().steps().stream().map(step -> step.action().kind()))
+        .doesNotContain("haproxy", "share-address", "packages");
+  }
+
+  /// It may have the address, and would not be told of the new one.
+  @Test
+  void whileAControlPlaneIsNotLookedAtNobodyJoins() {
+    joined(2);
+    cluster.controlPlane("k8s-node2", List.of());
+    assertThat(plan().refusals()).isEmpty();
+
+    cluster.controlPlanes.remove("k8s-node2");
+
+    assertThat(plan().refusals().getFirst().what())
+        .contains("k8s-node2 was not looked at", "could take the address as well");
+  }
+
+  @Test
+  void whileTwoHostsHaveTheAddressNobodyJoins() {
+    ApiFront holding =
+        new ApiFront(BOTH, BOTH, servers(1, 2), List.of(ADDRESS), List.of(), List.of(ADDRESS));
+    joined(2);
+    cluster.controlPlane("k8s-node2", List.of());
+    front(holding);
+    assertThat(plan().refusals()).isEmpty();
+
+    cluster.front("k8s-node2", holding);
+
+    Plans.assertRefused(plan(), ADDRESS + " is on more than one host: k8s-node1, k8s-node2");
+  }
+
+  @Test
+  void aHaproxyWhoseServersNobodyKnowsIsLeftToItsOperator() {
+    front(
+        new ApiFront(
+            BOTH, BOTH, List.of("cp.example.org:6443"), List.of(ADDRESS), List.of(), List.of()));
+
+    Plan plan = plan();
+
+    assertThat(plan.steps()).extracting(Step::id).doesNotContain("haproxy/k8s-node1");
+    assertThat(plan.notes().toString()).contains("by names that no node has");
+  }
+
+  @Test
+  void theOnlyHostThatCanHaveTheAddressDoesNotLeaveWithIt() {
+    cluster.seen("k8s-node1", 11, facts -> facts.addresses = Set.of("10.200.70.11", ADDRESS));
+    OnHost plain = new OnHost.Files(List.of(), Map.of(), Map.of(), Map.of());
+
+    Plan plan = without("k8s-node1", false, Map.of("k8s-node2", plain, "k8s-node3", plain));
+
+    assertThat(plan.refusals().toString()).contains("k8s-node1 has the API's address " + ADDRESS);
+  }
+
+  private void joined(int number) {
+    String host = "k8s-node" + number;
+    cluster.node(host, 10 + number, Map.of(Clusters.CONTROL_PLANE_LABEL, ""), List.of());
+    cluster.server(host, 10 + number, List.of("https://127.0.0.1:2379"));
+    cluster.member(host, 10 + number);
+  }
+
+  private Plan without(String name, boolean offline, Map<String, OnHost> hosts) {
+    joined(2);
+    joined(3);
+    cluster.coordinator = "k8s-node2";
+    if (offline) {
+      Health off = new Health.Unhealthy("no answer");
+      cluster.node(name, 11, Map.of(Clusters.CONTROL_PLANE_LABEL, ""), List.of(), off);
+      cluster.server(name, 11, List.of("https://127.0.0.1:2379"), off);
+      cluster.members.replaceAll(member ->
+          member.peerUrls().contains("https://10.200.70.11:2380") ? member.with(off) : member);
+    }
+    ClusterSpec spec = Specs.of(THREE);
+    return Removal.plan(
+        spec,
+        cluster.state(),
+        new Occupancy(List.of(), Map.of(), List.of()),
+        new HostReferences(Optional.empty(), Optional.empty(), hosts, List.of()),
+        new RemovalRequest(
+            List.of(name),
+            RemovalRequest.Part.ALL,
+            new Eviction(false, false, 300),
+            new RemovalRequest.Accepted(true, true),
+            offline));
+  }
+
+  private static OnHost balancing(int... servers) {
+    return new OnHost.Files(
+        servers(servers),
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        true,
+        List.of(),
+        new ApiFront(BOTH, BOTH, servers(servers), List.of(ADDRESS), List.of(), List.of()));
+  }
+
+  @Test
+  void oneThatLeavesGivesTheAddressUpBeforeAnythingOfItStops() {
+    Map<String, OnHost> hosts = new HashMap<>();
+    hosts.put("k8s-node2", balancing(1, 2, 3));
+    hosts.put("k8s-node3", balancing(1, 2, 3));
+
+    Plan plan = without("k8s-node1", false, hosts);
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.notes().toString()).doesNotContain("first take out");
+    assertThat(action(plan, "leave-address/k8s-node1"))
+        .isInstanceOfSatisfying(
+            LeaveAddress.class, leave -> assertThat(leave.endpoint()).isEqualTo(ADDRESS + ":8443"));
+    assertThat(before(plan, "haproxy/k8s-node2")).contains("leave-address/k8s-node1");
+    assertThat(before(plan, "stop/k8s-node1")).contains("haproxy/k8s-node2", "haproxy/k8s-node3");
+  }
+
+  @Test
+  void ofADeadOneOnlyTheOthersLearn() {
+    Plan plan =
+        without("k8s-node1", true, Map.of("k8s-node2", balancing(1, 2), "k8s-node3", balancing(2)));
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.leftOut()).isEmpty();
+    assertThat(plan.steps()).extracting(Step::id).doesNotContain("leave-address/k8s-node1");
+    assertThat(action(plan, "haproxy/k8s-node2")).isInstanceOf(HaproxyServers.class);
+  }
+
+  /// In one run one comes and another goes: what was read knows the newcomer not yet.
+  @Test
+  void aControlPlaneThatHasJustJoinedForgetsOneThatLeavesAsWell() {
+    Plan plan = without("k8s-node1", false, Map.of("k8s-node2", balancing(1, 2)));
+
+    assertThat(plan.steps()).extracting(Step::id).contains("haproxy/k8s-node3");
+  }
+}

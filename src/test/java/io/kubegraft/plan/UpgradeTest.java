@@ -1,0 +1,416 @@
+package io.kubegraft.plan;
+
+import static io.kubegraft.plan.Plans.assertRefused;
+import static io.kubegraft.plan.Plans.before;
+import static io.kubegraft.plan.UpgradeWorld.pod;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.problem.Problem;
+import io.kubegraft.release.Version;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/// From one version of Kubernetes to another: what is done, in which order, and what is refused.
+class UpgradeTest {
+  private final UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3");
+
+  private static List<String> ids(Plan plan, Class<? extends UpgradeAction> kind) {
+    return plan.steps().stream()
+        .filter(step -> kind.isInstance(step.action()))
+        .map(Step::host)
+        .toList();
+  }
+
+  @Test
+  void everyHostHasWhatItNeedsBeforeTheFirstControlPlaneIsTouched() {
+    Plan plan = world.plan("1.36");
+
+    Set<String> earlier = before(plan, "control-plane/cp-2");
+    assertThat(earlier).contains("release/cp-1", "programs/w-3", "images/w-3", "images/cp-2");
+    assertThat(earlier)
+        .allSatisfy(
+            id -> assertThat(Plans.step(plan, id).disrupts()).isInstanceOf(Disruption.None.class));
+  }
+
+  @Test
+  void eachMinorVersionsControlPlanesWaitForASnapshotOfEtcd() {
+    Plan plan = world.has("v1.37.2").plan("1.37");
+
+    assertThat(before(plan, "control-plane/cp-2")).contains("snapshot/cp-1", "images/cp-3");
+    assertThat(Plans.step(plan, "snapshot/cp-1/2").after()).contains("images/w-3/2");
+    assertThat(before(plan, "control-plane/cp-2/2")).contains("snapshot/cp-1/2");
+  }
+
+  @Test
+  void theControlPlaneThroughWhichTheClusterIsReadComesLast() {
+    assertThat(ids(world.plan("1.36"), UpgradeAction.ControlPlane.class))
+        .containsExactly("cp-2", "cp-3", "cp-1");
+  }
+
+  @Test
+  void noKubeletIsTouchedBeforeEveryApiServerIsNew() {
+    Plan plan = world.plan("1.36");
+
+    for (String host : ids(plan, UpgradeAction.Kubelet.class)) {
+      assertThat(before(plan, "new-kubelet/" + host))
+          .contains("control-plane/cp-1", "control-plane/cp-2", "control-plane/cp-3");
+    }
+  }
+
+  @Test
+  void aPatchReleaseDrainsNobody() {
+    world.has("v1.35.9");
+
+    Plan plan = world.plan("1.35");
+
+    assertThat(ids(plan, UpgradeAction.Kubelet.class)).hasSize(6);
+    assertThat(ids(plan, UpgradeAction.Drain.class)).isEmpty();
+  }
+
+  @Test
+  void aNodeThatSomebodyHasCordonedStaysCordoned() {
+    world.cordoned.add("w-2");
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(ids(plan, UpgradeAction.Kubelet.class)).contains("w-2");
+    assertThat(ids(plan, UpgradeAction.Uncordon.class)).doesNotContain("w-2");
+  }
+
+  @Test
+  void oneWorkerGoesFirstThenTwoAndNeverMoreThanMayBeAway() {
+    world.atOnce = 2;
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(before(plan, "cordon/w-2")).contains("uncordon/w-1");
+    assertThat(before(plan, "cordon/w-3")).contains("uncordon/w-1").doesNotContain("cordon/w-2");
+    assertThat(before(plan, "cordon/cp-3")).contains("uncordon/cp-2");
+  }
+
+  @Test
+  void theOperatorsOwnCheckComesBeforeAnotherNodeIsTouched() {
+    world.check = Optional.of("./smoke-test");
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(before(plan, "cordon/cp-2")).contains("check/cp-2");
+    assertThat(before(plan, "cordon/w-2")).contains("check/w-1", "check/cp-2/2");
+    assertThat(Plans.action(plan, "check/w-1").inWords())
+        .isEqualTo("run here: ./smoke-test v1.36.3 w-1");
+  }
+
+  @Test
+  void aLimitKeepsKubeletsBackButNoControlPlane() {
+    world.limit = Optional.of(Set.of("w-2"));
+    assertRefused(world.plan("1.36"), "--limit leaves out cp-1, cp-2, cp-3");
+
+    world.limit = Optional.of(Set.copyOf(UpgradeWorld.CONTROL_PLANES));
+    Plan plan = world.plan("1.36");
+    assertThat(ids(plan, UpgradeAction.Kubelet.class)).containsExactly("cp-2", "cp-3", "cp-1");
+    plan.steps().forEach(step -> assertThat(world.carryOut(step)).isEmpty());
+
+    world.limit = Optional.of(Set.of("w-2"));
+    assertThat(ids(world.plan("1.36"), UpgradeAction.Kubelet.class)).containsExactly("w-2");
+  }
+
+  @Test
+  void whatTheLastRunHasLeftCordonedIsToldAndServesFirst() {
+    world.servers.replaceAll((_, _) -> "v1.36.3");
+    world.config = "v1.36.3";
+    world.kubeProxy = Optional.of("v1.36.3");
+    world.kubelets.put("w-1", "v1.36.3");
+    world.cordoned.add("w-1");
+    world.marked.add("w-1");
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(Phase.parts(plan).keySet().stream().map(Part::title))
+        .containsExactly(
+            "Finish and check", "Programs and images of v1.36.3", "Kubelets to v1.36.3");
+    assertThat(before(plan, "cordon/w-2")).contains("uncordon/w-1");
+  }
+
+  @Test
+  void theNextVersionWaitsForEveryNodeOfTheLastOne() {
+    UpgradeWorld longer =
+        new UpgradeWorld("v1.32.1").has("v1.33.1", "v1.34.1", "v1.35.1", "v1.36.1");
+
+    Plan plan = longer.plan("1.36");
+
+    assertThat(Plans.step(plan, "release/cp-1/4").after())
+        .contains("uncordon/w-1", "uncordon/w-2", "uncordon/w-3");
+  }
+
+  @Test
+  void whereThisVersionRunsThereIsNothingToDo() {
+    assertThat(new UpgradeWorld("v1.36.3").has("v1.36.3").plan("1.36").nothingToDo()).isTrue();
+  }
+
+  /// Killed after any step, and planned anew from what is there then.
+  @TestFactory
+  Stream<DynamicTest> cutOffAnywhereItArrivesAndVersionsAlwaysFitTogether() {
+    return IntStream.range(0, 60)
+        .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> arrive(seed)));
+  }
+
+  private static void arrive(int seed) {
+    Random random = new Random(seed);
+    int first = 30 + random.nextInt(6);
+    int last = Math.max(31, first + random.nextInt(8));
+    UpgradeWorld upgraded = new UpgradeWorld("v1." + first + ".1");
+    for (int minor = first; minor <= Math.max(32, last); minor++) {
+      upgraded.has("v1." + minor + ".3");
+    }
+    String target = "v1." + last + ".3";
+    Set<String> done = new HashSet<>();
+    for (int run = 0; run < 400; run++) {
+      Plan plan = upgraded.plan("1." + last);
+      assertThat(plan.refusals()).isEmpty();
+      if (plan.nothingToDo()) {
+        assertThat(upgraded.servers.values()).allMatch(target::equals);
+        assertThat(upgraded.kubelets.values()).allMatch(target::equals);
+        assertThat(upgraded.kubeProxy).contains(target);
+        assertThat(upgraded.cordoned).isEmpty();
+        return;
+      }
+      done.clear();
+      for (Step step : plan.steps().subList(0, 1 + random.nextInt(plan.steps().size()))) {
+        assertThat(done).as("order").containsAll(step.after());
+        assertThat(done.add(step.id())).as("unique: %s", step.id()).isTrue();
+        assertThat(upgraded.carryOut(step)).as("after %s", step.id()).isEmpty();
+      }
+    }
+    throw new AssertionError("it does not arrive: " + upgraded.servers + upgraded.kubelets);
+  }
+
+  @Test
+  void aReleaseThatIsMissingOnTheWayIsNamedWithTheCommandThatFetchesIt() {
+    Plan plan = world.plan("1.38");
+
+    assertRefused(plan, "1.37, 1.38");
+    assertThat(plan.refusals().getFirst().next().inWords(Operator.unknown()))
+        .startsWith("kubegraft fetch 1.37 1.38 --into releases --arch amd64");
+  }
+
+  @Test
+  void thereIsNoWayBack() {
+    assertRefused(world.has("v1.34.2").plan("1.34"), "no way back");
+    assertRefused(world.has("v1.35.2").plan("1.35.2"), "no way back");
+  }
+
+  /// Its API server is new, and the rest of it old.
+  @Test
+  void aControlPlaneThatWasCutOffInTheMiddleIsGoneOnWithAndNeverTakenBack() {
+    world.mixed.put("cp-2", Set.of("v1.35.4", "v1.36.3"));
+    world.has("v1.35.9");
+
+    assertRefused(world.plan("1.35"), "no way back");
+    assertThat(ids(world.plan("1.36"), UpgradeAction.ControlPlane.class))
+        .containsExactly("cp-2", "cp-3", "cp-1");
+  }
+
+  @Test
+  void aPatchThatIsOlderThanWhatRunsIsNotTaken() {
+    assertRefused(new UpgradeWorld("v1.36.5").has("v1.36.3", "v1.37.1").plan("1.36"), "1.36");
+  }
+
+  @Test
+  void aNewerKubeletThatRefusesTheSettingsOfAHostIsToldBeforeAnythingIsCopied() {
+    world.refused.put(
+        Version.parse("v1.36.3").orElseThrow(),
+        Map.of("w-2", List.of("unknown flag: --pod-infra-container-image")));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.leftOut())
+        .singleElement()
+        .satisfies(left -> {
+          assertThat(left.host()).isEqualTo("w-2");
+          assertThat(left.what()).contains("--pod-infra-container-image", "v1.36.3");
+        });
+    assertThat(ids(plan, UpgradeAction.Kubelet.class)).hasSize(5).doesNotContain("w-2");
+  }
+
+  @Test
+  void onCgroupVersion1AKubeletStaysBehindUnlessItIsToldToRunThere() {
+    setup("w-1", Optional.empty(), 1, false, 10_000_000);
+    setup("w-2", Optional.empty(), 1, true, 10_000_000);
+
+    assertThat(world.plan("1.36").leftOut())
+        .singleElement()
+        .satisfies(left -> {
+          assertThat(left.what()).contains("cgroup version 1");
+          assertThat(left.next().inWords(Operator.unknown()))
+              .contains("failCgroupV1: false")
+              .contains("/etc/kubernetes/kubelet-config.yaml && systemctl restart kubelet");
+        });
+  }
+
+  @Test
+  void programsOfPackagesAreNotReplaced() {
+    setup("w-1", Optional.of("kubelet"), 2, false, 10_000_000);
+
+    assertThat(world.plan("1.36").leftOut())
+        .singleElement()
+        .satisfies(left -> assertThat(left.what()).contains("the package kubelet"));
+  }
+
+  @Test
+  void aFullDiskIsToldBefore() {
+    setup("w-1", Optional.empty(), 2, false, 100_000);
+
+    assertThat(world.plan("1.36").leftOut())
+        .singleElement()
+        .satisfies(left -> assertThat(left.code()).isEqualTo(Code.HOST_DISK));
+  }
+
+  /// etcd may be on the same disk.
+  @Test
+  void nothingIsSentToAControlPlaneWhoseDiskIsFull() {
+    setup("cp-3", Optional.empty(), 2, false, 100_000);
+
+    assertRefused(world.plan("1.36"), "less than 1024 MB are free in /var/lib on cp-3");
+  }
+
+  private void setup(
+      String host, Optional<String> owner, int cgroup, boolean accepted, long freeKib) {
+    world.setups.put(
+        host,
+        new KubeletSetup(
+            "/usr/local/bin/kubelet",
+            owner,
+            List.of("--config=/etc/kubernetes/kubelet-config.yaml"),
+            Map.of(),
+            cgroup,
+            accepted,
+            freeKib));
+  }
+
+  @Test
+  void aNodeThatCannotGoAlongSetsALimitForAllOthers() {
+    world.silent.put("w-3", new Problem(Code.SSH_UNREACHABLE, "no route", Next.none()));
+    world.has("v1.37.1", "v1.38.1", "v1.39.1");
+
+    assertThat(world.plan("1.38").refusals()).isEmpty();
+    assertRefused(world.plan("1.39"), "w-3 (v1.35.4) would stay behind");
+  }
+
+  @Test
+  void whatKeepsANodeBackIsShownWhereItStopsAllOthers() {
+    world.has("v1.37.1", "v1.38.1", "v1.39.1");
+    world.pods.add(pod("alone", "w-1", Optional.empty(), 1));
+
+    Plan plan = world.plan("1.39");
+
+    assertRefused(plan, "w-1 (v1.35.4) would stay behind");
+    assertThat(plan.leftOut())
+        .singleElement()
+        .satisfies(left -> assertThat(left.what()).contains("--force"));
+  }
+
+  /// It could not take the image, and all would wait for it.
+  @Test
+  void whoIsNotReadyIsSentNothingAndNamed() {
+    world.plan("1.36");
+    world.cluster.node(
+        "w-3", 26, Map.of(), List.of(), new Health.Unhealthy("NotReady: no runtime"));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps()).noneMatch(step -> step.host().equals("w-3"));
+    assertThat(plan.notes())
+        .anySatisfy(note -> assertThat(note.text()).startsWith("w-3 is not Ready"));
+  }
+
+  @Test
+  void aControlPlaneThatCannotBeReachedStopsAll() {
+    world.silent.put("cp-3", new Problem(Code.SSH_UNREACHABLE, "no route", Next.here("ssh cp-3")));
+
+    assertRefused(world.plan("1.36"), "cp-3: no route");
+  }
+
+  @Test
+  void podsWithoutAControllerKeepTheirNodeBackUnlessTheyMayGo() {
+    world.pods.add(pod("alone", "w-1", Optional.empty(), 1));
+
+    assertThat(world.plan("1.36").leftOut())
+        .singleElement()
+        .satisfies(left -> assertThat(left.what()).contains("default/alone", "--force"));
+  }
+
+  @Test
+  void podsForWhichTheOthersHaveNoRoomAreNamedBefore() {
+    for (String node : world.kubelets.keySet()) {
+      world.pods.add(
+          pod("big-" + node, node, Optional.of(new PodInfo.Owner("StatefulSet", "big")), 6));
+    }
+
+    assertRefused(world.plan("1.36"), "while w-1 is away, the other nodes have no room for");
+    world.pending = true;
+    assertThat(world.plan("1.36").refusals()).isEmpty();
+  }
+
+  @Test
+  void anEtcdThatIsTooOldForTheNewVersionIsNamedBefore() {
+    world.cluster.members.clear();
+    world.cluster.etcdVersion = "3.5.16";
+    world.cluster.member("etcd1", 21);
+
+    assertRefused(world.plan("1.36"), "needs etcd 3.5.24 or newer, and these members are older");
+  }
+
+  @Test
+  void etcdInPodsIsNotUpgradedYet() {
+    world.cluster.endpoints = List.of();
+
+    assertRefused(world.plan("1.36"), "etcd runs as a service");
+  }
+
+  @Test
+  void theKubeadmThatWouldReplaceCoreDnsNeverUpgradesAControlPlane() {
+    UpgradeWorld old = new UpgradeWorld("v1.30.14").has("v1.31.4");
+    assertRefused(old.plan("1.31"), "not in releases: 1.32");
+
+    Plan plan = old.has("v1.32.3").plan("1.31");
+
+    assertThat(Plans.action(plan, "control-plane/cp-2").inWords())
+        .endsWith("v1.31.4 (kubeadm-v1.32.3 upgrade apply)");
+    assertThat(Plans.action(plan, "programs/cp-2").inWords()).contains("kubeadm-v1.32.3, kubeadm,");
+    assertThat(Plans.action(plan, "programs/w-1").inWords()).doesNotContain("v1.32");
+  }
+
+  @Test
+  void aClusterThatIsTooOldIsToldHowFarItMustComeFirst() {
+    assertRefused(
+        new UpgradeWorld("v1.29.9").has("v1.30.3", "v1.31.4", "v1.32.3").plan("1.32"),
+        "upgrades to 1.31 and newer");
+  }
+
+  @Test
+  void aNewVersionInKubeadmConfigAloneIsNoUpgrade() {
+    world.config = "v1.36.3";
+    world.kubeProxy = Optional.empty();
+
+    assertThat(Plans.action(world.plan("1.36"), "control-plane/cp-2").inWords())
+        .endsWith("upgrade apply)");
+  }
+}

@@ -1,0 +1,56 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/// Clients of the API who know nothing but its virtual address, from construction to {@link
+/// #close}: each asks ten times a second, over a new connection, and once more if that breaks.
+final class VirtualAddress implements AutoCloseable {
+  static final String ADDRESS = "10.200.70.10";
+  static final String ENDPOINT = ADDRESS + ":8443";
+
+  /// An hour at the most.
+  private static final String ASK =
+      """
+      n=0
+      while [ $n -lt 36000 ]; do
+        n=$((n + 1))
+        said=$(curl --silent --insecure --max-time 3 --retry 1 --retry-all-errors --retry-delay 0 https://%s/readyz) &&
+          [ "$said" = ok ] && echo ok || echo "$(date -u +%%T) failed: $said"
+        sleep 0.1
+      done
+      """
+          .formatted(ENDPOINT);
+
+  private final Lab lab;
+  private final LocalProgram.Running client;
+
+  VirtualAddress(Lab lab) {
+    this.lab = lab;
+    this.client = lab.in(Map.of(), List.of("sh", "-c", ASK));
+    Lab.until("a first answer", Duration.ofSeconds(20), () -> !answers().isEmpty());
+  }
+
+  private List<String> answers() {
+    return LocalProgram.read(client.out()).lines().toList();
+  }
+
+  /// Control planes that have the address now.
+  List<String> holders(String... hosts) {
+    return List.of(hosts).stream()
+        .filter(host -> !lab.must(host, "ip -o addr show to " + ADDRESS).isBlank())
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    client.signal("TERM");
+    client.await(Duration.ofSeconds(10));
+    List<String> answers = answers();
+    System.out.printf("asked at the virtual address: %d times%n", answers.size());
+    assertThat(answers).allMatch("ok"::equals);
+  }
+}
