@@ -15,6 +15,7 @@ import io.kubegraft.graft.controlplane.KeepalivedUpdate;
 import io.kubegraft.graft.controlplane.KubeProxyServer;
 import io.kubegraft.graft.controlplane.KubeadmConfigMap;
 import io.kubegraft.graft.controlplane.KubeconfigServers;
+import io.kubegraft.graft.controlplane.KubeletGate;
 import io.kubegraft.graft.controlplane.LiveControlPlanes;
 import io.kubegraft.graft.controlplane.LocalProxyStart;
 import io.kubegraft.graft.controlplane.OutdatedMark;
@@ -137,7 +138,13 @@ public final class WorkFactory {
           new ControlPlaneUpgrade(cluster.api(), new LiveControlPlanes(cluster, down), host, plane);
       case UpgradeAction.Cordon cordon -> new UpgradeCordon(cluster.api(), cordon);
       case UpgradeAction.Drain drain -> new UpgradeDrain(cluster.api(), drain);
-      case UpgradeAction.Kubelet kubelet -> new KubeletUpgrade(cluster.api(), host, kubelet);
+      case UpgradeAction.Kubelet kubelet -> {
+        KubeletGate gate =
+            new KubeletGate(
+                new LiveControlPlanes(cluster, down), () -> cluster.api().releases().read());
+        yield new KubeletUpgrade(
+            cluster.api(), host, kubelet, progress -> gate.pass(kubelet, progress));
+      }
       case UpgradeAction.Check check -> new UpgradeCheck(check);
       case UpgradeAction.Uncordon uncordon -> new UpgradeUncordon(cluster.api(), host, uncordon);
     };

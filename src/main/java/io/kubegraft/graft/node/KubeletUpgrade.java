@@ -16,6 +16,7 @@ import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Puts a new kubelet in the place of the old one, and restarts it. Done is when the cluster shows
 /// the node Ready with the new version, and its static pods are ready: one of another minor version
@@ -33,17 +34,20 @@ public final class KubeletUpgrade implements Work {
   private final KubeApi api;
   private final Host host;
   private final Kubelet action;
+  private final Consumer<Progress> gate;
   private final Duration limit;
 
-  public KubeletUpgrade(KubeApi api, Host host, Kubelet action) {
-    this(api, host, action, LIMIT);
+  /// @param gate throws if the cluster does not allow it now
+  public KubeletUpgrade(KubeApi api, Host host, Kubelet action, Consumer<Progress> gate) {
+    this(api, host, action, gate, LIMIT);
   }
 
   /// @param limit how long a new kubelet is waited for, and then the old one
-  KubeletUpgrade(KubeApi api, Host host, Kubelet action, Duration limit) {
+  KubeletUpgrade(KubeApi api, Host host, Kubelet action, Consumer<Progress> gate, Duration limit) {
     this.api = api;
     this.host = host;
     this.action = action;
+    this.gate = gate;
     this.limit = limit;
   }
 
@@ -79,6 +83,7 @@ public final class KubeletUpgrade implements Work {
             Code.NOT_WELL,
             Next.kubectl("get pods -A --field-selector spec.nodeName=" + action.nodeName())
                 .thenApply());
+    gate.accept(progress);
     progress.at("restarting the kubelet");
     change(UpgradeAction.folder(action.version()), String.join(" ", action.programs()), KEPT);
     try {

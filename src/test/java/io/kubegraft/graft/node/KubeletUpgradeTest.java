@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,10 +63,15 @@ class KubeletUpgradeTest extends AgainstFakeApi {
   }
 
   private KubeletUpgrade upgrade() {
+    return upgrade(_ -> {});
+  }
+
+  private KubeletUpgrade upgrade(Consumer<Progress> gate) {
     return new KubeletUpgrade(
         api,
         host,
         new UpgradeAction.Kubelet("node4", "v1.36.3", List.of("kubelet", "kubeadm", "kubectl")),
+        gate,
         Duration.ofMillis(400));
   }
 
@@ -103,5 +112,21 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).isInstanceOf(StepException.class);
 
     assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
+  }
+
+  @Test
+  void nothingIsChangedWhileTheClusterDoesNotAllowIt() {
+    runs("v1.35.4");
+    StepException closed =
+        new StepException(Code.API_NOT_READY, "not now", Next.kubegraft("status"));
+    KubeletUpgrade upgrade =
+        upgrade(_ -> {
+          throw closed;
+        });
+
+    assertThatThrownBy(() -> upgrade.act((_, _, _) -> {})).isSameAs(closed);
+
+    assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
+    assertThat(host.has("/run/restarted")).isFalse();
   }
 }
