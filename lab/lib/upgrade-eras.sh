@@ -29,7 +29,11 @@ if [ "$from" = 1.30 ] && [ "$to" != 1.31 ]; then
   if [ "${to#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then named+=('cgroup version 1'); fi
   lab/lab sh k8s-node2 kubectl --server https://127.0.0.1:6443 get --raw "/apis/$api/flowschemas" >/dev/null 2>&1
   lab/lab sh k8s-node5 sh -c "sed -i 's/--v=2/& $flag=15/' /etc/kubernetes/kubelet.env && systemctl restart kubelet"
-  ! upgrade --plan >"$folder/obstacles" 2>&1 || fail "the plan was not refused: see $folder/obstacles"
+  # A kubelet that has just started is NotReady for a moment, and then the plan says only that of it.
+  for _ in 1 2 3 4 5; do
+    ! upgrade --plan >"$folder/obstacles" 2>&1 || fail "the plan was not refused: see $folder/obstacles"
+    grep -q NotReady "$folder/obstacles" || break
+  done
   for words in "${named[@]}"; do
     grep -qF -e "$words" <(tr -s ' \n' ' ' <"$folder/obstacles") || fail "the plan does not name $words: see $folder/obstacles"
   done
