@@ -11,7 +11,7 @@ ERAS=(1.20 1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 1.38)
 #   ERA_TREES   folders of lab/files, one laid over the other, that Kubespray's files on hosts come from
 era_set() {
   ERA=$1 ERA_TREES=(host) ERA_REGISTRY=registry.k8s.io ERA_PAUSE=3.10.1 ERA_NGINX=1.28.2-alpine ERA_KUBELET=''
-  local etcd=etcd-3.6 containerd=containerd-2.2
+  local etcd=etcd-3.6 containerd=containerd-2.2 coredns=coredns-1.12
   case $ERA in
     1.20)
       ERA_GROUPS=() ERA_TREES=(host-2.16) ERA_REGISTRY=k8s.gcr.io ERA_PAUSE=3.2 ERA_NGINX=1.19
@@ -28,13 +28,13 @@ era_set() {
     1.32 | 1.33) etcd='etcd-3.5' ERA_PAUSE=3.10 ;;
     1.34) etcd='etcd-3.5' ;;
     1.35) ;;
-    1.36 | 1.37) ERA_PAUSE=3.10.2 ;;
-    1.38) etcd=etcd-3.7 containerd=containerd-2.3 ERA_PAUSE=3.10.2 ;;
+    1.36 | 1.37) containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
+    1.38) etcd=etcd-3.7 containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
     *) fail "no lab of Kubernetes $ERA; there are: ${ERAS[*]}" ;;
   esac
   # From 1.35 on a kubelet does not start on cgroup version 1 unless it is told to.
   if [ "${ERA#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then ERA_KUBELET='failCgroupV1: false'; fi
-  ERA_GROUPS=("kubernetes-$ERA" "$etcd" "$containerd" runc-1.4 crictl-1.34 cni-plugins-1.9 coredns-1.12)
+  ERA_GROUPS=("kubernetes-$ERA" "$etcd" "$containerd" runc-1.4 crictl-1.34 cni-plugins-1.9 "$coredns")
 }
 
 era_is_old() { [ "$ERA" = 1.20 ]; }

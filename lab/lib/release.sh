@@ -20,7 +20,27 @@ cmd_release() {
   for name in kubeadm kubelet kubectl; do cp "$(program "$name")" "$dest/"; done
   for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do cp "$CACHE/$IMAGES/$name.tar" "$dest/"; done
   (cd "$dest" && sha256sum kube* >.SHA256SUMS && mv .SHA256SUMS SHA256SUMS)
+  release_companions "$2"
   say "$ERA_KUBERNETES is in $dest"
+}
+
+# The era's etcd, containerd, runc and CoreDNS; archives have the shape of their makers' own.
+release_companions() {
+  local root=$1 system containerd etcd runc
+  system=linux-$(dpkg --print-architecture)
+  containerd=$(dirname "$(program containerd)")/.. etcd=$(dirname "$(program etcd)")/.. runc=$(dirname "$(program runc)")/..
+  tar -C "$etcd" --transform "s/^bin/etcd-$ERA_ETCD-$system/" -cf - bin | gzip -1 | companion etcd "$ERA_ETCD.tar.gz"
+  tar -C "$containerd" -cf - bin | gzip -1 | companion containerd "$(cat "$containerd/version").tar.gz"
+  companion runc "$(cat "$runc/version")" <"$runc/bin/runc"
+  companion etcd "$ERA_ETCD.tar" <"$CACHE/$IMAGES/etcd.tar"
+  companion coredns "$ERA_COREDNS.tar" <"$CACHE/$IMAGES/coredns.tar"
+}
+
+# companion NAME ENDING: saves standard input.
+companion() {
+  mkdir -p "$root/$1/$system"
+  cat >"$root/$1/$system/$1-$2"
+  (cd "$root/$1/$system" && sha256sum "$1-$2" >"$1-$2.sha256")
 }
 
 # cmd_images: there is no registry, and a drain moves the lab's workloads to nodes that have joined without their images.

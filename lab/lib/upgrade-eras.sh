@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # lab/eras --upgrade FROM TO: a cluster of three control planes and three workers goes from one Kubernetes to another in
-# one command; then a second plan, which has to be empty, and a deep status. Prints a table; exit 1 when one failed.
+# one command; then a second plan, which has to be empty, and a deep status; then a control plane and a worker leave and
+# join again. Prints a table; exit 1 when one failed.
 set -euo pipefail
 LAB_DIR=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 for f in common era figures; do
@@ -50,18 +51,24 @@ if mountpoint -q /sys/fs/cgroup/memory; then
   lab/lab in -- ./kubegraft status --deep -i examples/4-add-etcd.ini >"$folder/before" 2>&1 || sleep 30
 fi
 
-began=$(now_ms) story=failed felt='- | -' plan=- status=- failed=0
+began=$(now_ms) story=failed felt='- | -' plan=- status=- again=- failed=0
 if upgrade "${accepted[@]}" --yes -o json >"$folder/upgrade.json" 2>"$folder/upgrade.err"; then
   story=$(seconds_since "$began")
   felt=$(figures "$folder/upgrade.json")
   plan=empty status='nothing found'
   upgrade --plan --detailed-exitcode >"$folder/plan" 2>&1 || plan='NOT EMPTY'
   lab/lab in -- ./kubegraft status --deep -i examples/4-add-etcd.ini >"$folder/status" 2>&1 || status=FAILED
+  again=joined
+  {
+    lab/lab in -- ./kubegraft remove k8s-node3 k8s-node6 --accept-even --yes -i examples/4-add-etcd.ini &&
+      lab/lab reset k8s-node3 && lab/lab reset k8s-node6 &&
+      lab/lab in -- ./kubegraft apply --yes -i examples/4-add-etcd.ini
+  } >"$folder/again" 2>&1 || again=FAILED
 fi
-case "$story $plan $status" in *failed* | *NOT* | *FAILED*) failed=1 ;; esac
+case "$story $plan $status $again" in *failed* | *NOT* | *FAILED*) failed=1 ;; esac
 lab/lab down
 rm -rf "$releases"
-echo '| from | to | time | requests failed (clients that try the next) | longest absence of an API server | second plan | status --deep |'
-echo '| --- | --- | --- | --- | --- | --- | --- |'
-echo "| $from | $to | $story | $felt | $plan | $status |"
+echo '| from | to | time | requests failed (clients that try the next) | longest absence of an API server | second plan | status --deep | new hosts |'
+echo '| --- | --- | --- | --- | --- | --- | --- | --- |'
+echo "| $from | $to | $story | $felt | $plan | $status | $again |"
 [ $failed = 0 ] || fail "see $folder"
