@@ -1,24 +1,21 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Architecture;
+import io.kubegraft.release.Companions;
 import io.kubegraft.release.Fetch;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.ReleaseFile;
-import io.kubegraft.release.ReleaseFolder;
-import io.kubegraft.release.ReleaseSite;
+import io.kubegraft.release.Sites;
 import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
 import io.kubegraft.release.Version;
 import io.kubegraft.session.ExitCode;
-import io.kubegraft.session.InputException;
 import io.kubegraft.session.RefusedException;
 import io.kubegraft.view.ErrorText;
-import io.kubegraft.view.run.TransferView;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.nio.file.Path;
@@ -30,7 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,7 +39,8 @@ import picocli.CommandLine.Parameters;
     name = "fetch",
     description = {
       "Download releases of Kubernetes to a folder: kubeadm, kubelet, kubectl and the images of the"
-          + " control plane and kube-proxy.",
+          + " control plane and kube-proxy; and the etcd, containerd, runc and CoreDNS that go with"
+          + " them.",
       "Files that are there already are not downloaded again, and the same command continues an"
           + " interrupted download. Proxies: HTTPS_PROXY, HTTP_PROXY, NO_PROXY."
     },
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "3:the command line is wrong; nothing was downloaded",
       "4:nothing was downloaded: the site does not answer or has no such version, or the folder"
           + " can't be written to",
-      "5:some releases are complete, others are not",
+      "5:some releases are complete, and something else is missing",
       "6:no release is complete",
       "130:stopped with Ctrl-C; the same command continues"
     },
@@ -65,8 +65,6 @@ import picocli.CommandLine.Parameters;
       "  kubegraft fetch 1.37 --into releases --from https://mirror.example.org"
     })
 final class FetchCommand implements Callable<Integer> {
-  private static final String OFFICIAL = "https://dl.k8s.io";
-
   private final Map<String, String> environment;
   private final Patience patience;
 
@@ -86,10 +84,23 @@ final class FetchCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "URL",
-      defaultValue = OFFICIAL,
       description =
           "A mirror of https://dl.k8s.io, with the same paths (default: dl.k8s.io itself).")
-  private String from = OFFICIAL;
+  private String from = Sites.OFFICIAL.kubernetes();
+
+  @Option(
+      names = "--github",
+      paramLabel = "URL",
+      description = "A mirror of https://github.com, for etcd, containerd and runc.")
+  private String github = Sites.OFFICIAL.github();
+
+  @Option(
+      names = "--registry",
+      paramLabel = "URL",
+      description = "A mirror of https://registry.k8s.io, for the images of etcd and CoreDNS.")
+  private String registry = Sites.OFFICIAL.registry();
+
+  @Mixin private CompanionOptions beside = new CompanionOptions();
 
   @Option(
       names = "--arch",
@@ -114,52 +125,38 @@ final class FetchCommand implements Callable<Integer> {
         versions.stream().map(word -> AskedRelease.of(word, this::again)).toList();
     Set<Architecture> machines =
         new LinkedHashSet<>(architectures.isEmpty() ? List.of(Architecture.AMD64) : architectures);
-    try (ReleaseSite site = site()) {
-      Set<Version> exact = new LinkedHashSet<>();
-      asked.forEach(each -> exact.add(each.on(site)));
-      return told(fetched(site, exact, machines));
+    Companions companions = beside.companions();
+    Downloads downloads =
+        new Downloads(
+            sites(),
+            into,
+            environment,
+            patience,
+            troubles(),
+            Next.kubegraft(words(versions, " --from https://mirror.example.org")));
+    try {
+      downloads.checkAddresses();
+      List<Version> exact = downloads.versions(asked);
+      List<Fetch.Result> releases = downloads.releases(exact, machines);
+      return told(
+          releases,
+          downloads.companions(
+              exact.stream()
+                  .flatMap(version -> companions.files(version.minor()).stream())
+                  .distinct()
+                  .toList(),
+              machines));
     } catch (TroubleException e) {
       Problem problem = troubles().problem(e.trouble());
       throw new RefusedException(problem.code(), problem.what(), problem.next());
     }
   }
 
-  private ReleaseSite site() {
-    return ReleaseSite.at(from, environment, patience)
-        .orElseThrow(() ->
-            new InputException(
-                "--from " + FetchTroubles.withoutLogin(from) + " is not the address of a site",
-                Next.kubegraft(words(versions, " --from https://mirror.example.org"))));
+  private Sites sites() {
+    return new Sites(from, github, registry);
   }
 
-  private List<Fetch.Result> fetched(
-      ReleaseSite site, Set<Version> exact, Set<Architecture> machines) {
-    try (TransferView view =
-        TransferView.onStandardError(
-            environment, "Interrupted: the same command continues where it stopped.")) {
-      return new Fetch(site, new ReleaseFolder(into), new Shown(view, troubles()))
-          .fetch(exact, machines);
-    }
-  }
-
-  private record Shown(TransferView view, FetchTroubles troubles) implements Fetch.Watcher {
-    @Override
-    public void arrived(Path file, long here, long size) {
-      view.arrived(file.toString(), here, size);
-    }
-
-    @Override
-    public void fetched(Path file, long size) {
-      view.say(file.toString(), Sizes.inWords(size), true);
-    }
-
-    @Override
-    public void brokeOff(Path file, Trouble why) {
-      view.say(file.toString(), "trying again: " + troubles.brief(why), false);
-    }
-  }
-
-  private int told(List<Fetch.Result> results) {
+  private int told(List<Fetch.Result> results, List<Downloads.Got> companions) {
     int complete = 0;
     for (Fetch.Result result : results) {
       String name = result.version() + " for " + result.architecture();
@@ -180,14 +177,28 @@ final class FetchCommand implements Callable<Integer> {
         System.out.println(name + " is not complete in " + result.folder());
       }
     }
+    companions.forEach(got ->
+        System.out.println(
+            got.file()
+                + " for "
+                + got.architecture()
+                + (got.trouble().isPresent()
+                    ? " is missing"
+                    : got.isNew() ? " is new" : " was there")));
     System.out.flush();
+    List<Trouble> troubles =
+        Stream.concat(
+                results.stream().flatMap(result -> result.troubles().stream()),
+                companions.stream().flatMap(got -> got.trouble().stream()))
+            .distinct()
+            .toList();
     troubles()
-        .problems(results.stream().flatMap(result -> result.troubles().stream()).toList())
+        .problems(troubles)
         .forEach(problem ->
             System.err.print(
                 ErrorText.render(
                     problem, Views.look(Terminal.Stream.ERR, environment, Operator.unknown()))));
-    if (complete == results.size()) {
+    if (troubles.isEmpty()) {
       return ExitCode.OK;
     }
     return complete == 0 ? ExitCode.FAILED : ExitCode.PARTIAL;
@@ -196,23 +207,32 @@ final class FetchCommand implements Callable<Integer> {
   private FetchTroubles troubles() {
     return new FetchTroubles(
         again(versions.toArray(String[]::new)),
-        from.equals(OFFICIAL)
+        sites().equals(Sites.OFFICIAL)
             ? Optional.empty()
-            : Optional.of(Next.kubegraft(words(versions, "")).as("takes it from " + OFFICIAL)));
+            : Optional.of(
+                Next.kubegraft(words(versions, "")).as("takes it from the official sites")));
   }
 
   /// The same command for these versions.
   private Next again(String... wanted) {
     return Next.kubegraft(
-        words(List.of(wanted), from.equals(OFFICIAL) ? "" : " --from " + shown()));
+        words(
+            List.of(wanted),
+            mirror("--from", from, Sites.OFFICIAL.kubernetes())
+                + mirror("--github", github, Sites.OFFICIAL.github())
+                + mirror("--registry", registry, Sites.OFFICIAL.registry())));
   }
 
   /// A login in the address is left for the operator to fill in.
-  private String shown() {
-    String bare = FetchTroubles.withoutLogin(from);
-    return bare.equals(from)
-        ? Shell.word(from)
-        : Shell.word(bare.replaceFirst("//", "//USER:PASSWORD@"));
+  private static String mirror(String option, String address, String official) {
+    if (address.equals(official)) {
+      return "";
+    }
+    String bare = FetchTroubles.withoutLogin(address);
+    return " "
+        + option
+        + " "
+        + Shell.word(bare.equals(address) ? address : bare.replaceFirst("//", "//USER:PASSWORD@"));
   }
 
   private String words(List<String> wanted, String site) {
@@ -221,6 +241,7 @@ final class FetchCommand implements Callable<Integer> {
         + " --into "
         + Shell.word(into.toString())
         + site
+        + beside.companions().words().stream().map(word -> " " + word).collect(Collectors.joining())
         + architectures.stream().map(each -> " --arch " + each).collect(Collectors.joining());
   }
 }

@@ -75,7 +75,7 @@ record FetchTroubles(Next again, Optional<Next> official) {
               address
                   + " has `"
                   + Columns.clean(found)
-                  + "` where a version or a checksum is expected; is this a mirror of dl.k8s.io?",
+                  + "` where a version, a checksum or an image is expected; is this the right mirror?",
               look(address).then(elsewhere()));
       case Trouble.NoSuchVersion(String version, URI address) ->
           site(
@@ -146,7 +146,7 @@ record FetchTroubles(Next again, Optional<Next> official) {
       case LOGIN ->
           site(
               address + ": the site wants another login (HTTP status 401)",
-              Next.words("give it with the address, as in --from https://USER:PASSWORD@HOST")
+              Next.words("give it with the mirror's address, as in https://USER:PASSWORD@HOST")
                   .then(again));
       case PROXY_LOGIN ->
           site(

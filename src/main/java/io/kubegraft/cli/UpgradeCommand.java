@@ -6,10 +6,12 @@ import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Patience;
 import io.kubegraft.release.Trials;
 import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.Session;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +28,9 @@ import picocli.CommandLine.Spec;
     name = "upgrade",
     description = {
       "Upgrade Kubernetes, over several minor versions if need be: control planes one by one with"
-          + " kubeadm, then each node's kubelet, drained where that is necessary.",
-      "Shows the plan and asks for confirmation first. etcd, containerd, the pod network and CoreDNS"
-          + " stay as they are."
+          + " kubeadm, then each node's kubelet, drained where that is necessary. With another minor"
+          + " version etcd, containerd, runc and CoreDNS go along; the pod network stays as it is.",
+      "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
@@ -43,26 +45,28 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show what would be done, with a release that `kubegraft fetch` has downloaded",
-      "  kubegraft upgrade --to 1.36 --programs releases -i inventory.ini --plan",
+      "  # Show what would be done",
+      "  kubegraft upgrade --to 1.36 -i inventory.ini --plan",
       "  # Do it, also after an interrupted run",
-      "  kubegraft upgrade --to 1.36 --programs releases -i inventory.ini"
+      "  kubegraft upgrade --to 1.36 -i inventory.ini",
+      "  # With releases that `kubegraft fetch` has downloaded, and etcd as it is",
+      "  kubegraft upgrade --to 1.36 --programs releases --keep etcd -i inventory.ini"
     })
 final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Option(
       names = "--to",
       required = true,
       paramLabel = "VERSION",
-      description = "For example 1.36, which is the newest 1.36 in FOLDER, or 1.36.3.")
+      description = "For example 1.36, which is the newest 1.36, or 1.36.3.")
   private String version = "";
 
   @Option(
       names = "--programs",
-      required = true,
       paramLabel = "FOLDER",
       description =
-          "Releases that `kubegraft fetch` has downloaded: one of each minor version on the way.")
-  private String folder = "";
+          "Take releases only from this folder of `kubegraft fetch`. Without it they are downloaded"
+              + " to ~/.cache/kubegraft/releases, from the inventory's mirrors if it names any.")
+  private Optional<String> folder = Optional.empty();
 
   @Option(
       names = {"-l", "--limit"},
@@ -96,6 +100,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Mixin private RunOptions run = new RunOptions();
   @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
   @Mixin private DrainOptions draining = new DrainOptions();
+  @Mixin private CompanionOptions beside = new CompanionOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
@@ -125,9 +130,9 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   }
 
   private String asTyped() {
-    List<String> words =
-        new ArrayList<>(
-            List.of("upgrade --to", Shell.word(version), "--programs", Shell.word(folder)));
+    List<String> words = new ArrayList<>(List.of("upgrade --to", Shell.word(version)));
+    folder.ifPresent(path -> words.add("--programs " + Shell.word(path)));
+    words.addAll(beside.words());
     if (atOnce != 1) {
       words.add("--at-once " + atOnce);
     }
@@ -155,8 +160,11 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
                     "`"
                         + version
                         + "` is no released version of Kubernetes, such as 1.36 or 1.36.3",
-                    Next.kubegraft("upgrade --to 1.36 --programs " + Shell.word(folder)))),
-        folder,
+                    Next.kubegraft(
+                        "upgrade --to 1.36"
+                            + folder.map(path -> " --programs " + Shell.word(path)).orElse("")))),
+        folder.orElseGet(() -> ReleaseCache.folder(System.getenv()).toString()),
+        beside.companions(),
         limit.map(pattern -> Inventories.select(sources.read(), "--limit", List.of(pattern))),
         places(),
         check,
@@ -176,7 +184,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Change.Planning planning() {
-    return new Upgrading(request(), new Trials());
+    return new Upgrading();
   }
 
   @Override
@@ -184,15 +192,37 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
     return doing.carryOut(output, run, this, spec);
   }
 
-  private record Upgrading(UpgradeRequest wanted, Trials trials) implements Change.Planning {
+  private ReleaseCache cache(Session session, UpgradeRequest wanted) {
+    return new ReleaseCache(
+        new Downloads(
+            new InventoryMirrors(sources.read(), session.cluster().coordinator().name()).sites(),
+            Path.of(wanted.folder()),
+            System.getenv(),
+            Patience.USUAL,
+            new FetchTroubles(Next.apply(), Optional.empty()),
+            Next.edit(
+                "the inventory", "mend dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
+  }
+
+  private final class Upgrading implements Change.Planning {
+    private final Trials trials = new Trials();
+
+    /// With the exact version, once a site has named it.
+    private UpgradeRequest wanted = request();
+
     @Override
     public Session.Planned plan(Session session) {
-      return session.upgrading(wanted, trials);
+      if (folder.isPresent()) {
+        return session.upgrading(wanted, trials, Optional.empty());
+      }
+      ReleaseCache cache = cache(session, wanted);
+      wanted = wanted.to(cache.exact(wanted.to()));
+      return session.upgrading(wanted, trials, Optional.of(cache::fill));
     }
 
     @Override
     public Session.Planned again(Session session, Session.Planned before) {
-      return session.upgrading(wanted, trials);
+      return session.upgrading(wanted, trials, Optional.empty());
     }
 
     @Override

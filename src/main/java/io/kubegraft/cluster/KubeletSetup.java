@@ -13,6 +13,9 @@ import java.util.Optional;
 /// @param cgroupVersion 1 or 2; 0 if the host didn't say
 /// @param acceptsCgroup1 whether it is told to run on cgroup version 1 (`failCgroupV1: false`)
 /// @param freeKib where releases are kept
+/// @param glibc the host's, such as `2.36`; empty if it has another libc
+/// @param pauseFlagIn files that give it `--pod-infra-container-image`
+/// @param containerd as it runs; empty if it is not known
 public record KubeletSetup(
     String program,
     Optional<String> owner,
@@ -20,9 +23,31 @@ public record KubeletSetup(
     Map<String, Boolean> gates,
     int cgroupVersion,
     boolean acceptsCgroup1,
-    long freeKib) {
+    long freeKib,
+    String glibc,
+    List<String> pauseFlagIn,
+    Optional<Installed> containerd,
+    Optional<Installed> runc) {
   public KubeletSetup {
     arguments = List.copyOf(arguments);
     gates = Map.copyOf(gates);
+    pauseFlagIn = List.copyOf(pauseFlagIn);
+  }
+
+  /// The path of its configuration file.
+  public Optional<String> config() {
+    return arguments.stream()
+        .filter(argument -> argument.startsWith("--config="))
+        .map(argument -> argument.substring("--config=".length()))
+        .reduce((_, last) -> last);
+  }
+
+  public boolean isOfKubespray() {
+    return config().equals(Optional.of("/etc/kubernetes/kubelet-config.yaml"));
+  }
+
+  /// Whether it reads the file that `kubeadm upgrade` writes anew from ConfigMap kubelet-config.
+  public boolean isOfKubeadm() {
+    return config().equals(Optional.of("/var/lib/kubelet/config.yaml"));
   }
 }

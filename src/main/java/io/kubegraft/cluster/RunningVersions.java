@@ -10,8 +10,12 @@ import java.util.Set;
 ///   version where all are alike
 /// @param kubeProxy what its DaemonSet runs; empty where there is none
 /// @param repository from where kubeadm takes images, such as `registry.k8s.io`
+/// @param etcdRepository the same for etcd, where it runs that
 public record RunningVersions(
-    Map<String, Set<String>> controlPlanes, Optional<String> kubeProxy, String repository) {
+    Map<String, Set<String>> controlPlanes,
+    Optional<String> kubeProxy,
+    String repository,
+    String etcdRepository) {
   public RunningVersions {
     controlPlanes = Map.copyOf(controlPlanes);
   }

@@ -70,6 +70,11 @@ public record Machine(
             .toList());
   }
 
+  /// The same machine with another kubelet.
+  public Machine at(String other) {
+    return new Machine(host, address, other, state, status, parts);
+  }
+
   /// The same machine, which is to leave etcd and to stay a node.
   Machine leavingEtcd() {
     return new Machine(

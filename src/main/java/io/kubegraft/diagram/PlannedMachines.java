@@ -3,6 +3,7 @@ package io.kubegraft.diagram;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
@@ -53,10 +54,12 @@ final class PlannedMachines {
     for (LeftOut left : plan.leftOut()) {
       machines.computeIfAbsent(left.host(), host -> leftOut(host, left.what()));
     }
+    UpgradeWay way = UpgradeWay.of(plan);
+    way.kubelets().forEach((host, to) -> machines.computeIfPresent(host, (_, it) -> it.at(to)));
     return new Diagram(
         "After the plan",
         now.cluster(),
-        now.version(),
+        way.kubernetes().orElse(now.version()),
         etcd().map(EtcdShape::inWords).orElse(now.etcd()),
         now.access(),
         List.copyOf(machines.values()));

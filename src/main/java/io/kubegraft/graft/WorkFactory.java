@@ -7,8 +7,10 @@ import io.kubegraft.graft.controlplane.BalancerCommand;
 import io.kubegraft.graft.controlplane.ClusterInfoMap;
 import io.kubegraft.graft.controlplane.ControlPlaneUpgrade;
 import io.kubegraft.graft.controlplane.ControlPlanes;
+import io.kubegraft.graft.controlplane.DnsUpgrade;
 import io.kubegraft.graft.controlplane.EndpointFollow;
 import io.kubegraft.graft.controlplane.HaproxyUpdate;
+import io.kubegraft.graft.controlplane.HealthGate;
 import io.kubegraft.graft.controlplane.JoinControlPlaneNode;
 import io.kubegraft.graft.controlplane.JoiningMember;
 import io.kubegraft.graft.controlplane.KeepalivedUpdate;
@@ -32,7 +34,9 @@ import io.kubegraft.graft.etcd.LearnerJoin;
 import io.kubegraft.graft.etcd.LearnerPromote;
 import io.kubegraft.graft.etcd.MemberCleaning;
 import io.kubegraft.graft.etcd.MemberRemoval;
+import io.kubegraft.graft.etcd.MemberUpgrade;
 import io.kubegraft.graft.etcd.StackedMember;
+import io.kubegraft.graft.etcd.V2Shutdown;
 import io.kubegraft.graft.host.Preparation;
 import io.kubegraft.graft.image.ImageCopy;
 import io.kubegraft.graft.image.ReleaseCopy;
@@ -53,7 +57,9 @@ import io.kubegraft.graft.node.NodeProof;
 import io.kubegraft.graft.node.OwnNames;
 import io.kubegraft.graft.node.PackageInstall;
 import io.kubegraft.graft.node.PodTrouble;
+import io.kubegraft.graft.node.RuncUpgrade;
 import io.kubegraft.graft.node.RuntimeStart;
+import io.kubegraft.graft.node.RuntimeUpgrade;
 import io.kubegraft.graft.node.ServiceStart;
 import io.kubegraft.graft.node.ServingCertificate;
 import io.kubegraft.graft.node.UpgradeCheck;
@@ -64,6 +70,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
@@ -75,6 +82,7 @@ import io.kubegraft.remote.Host;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Where steps are done: the hosts and the live cluster. Knows which class does which kind of step,
 /// and nothing else.
@@ -145,9 +153,19 @@ public final class WorkFactory {
         yield new KubeletUpgrade(
             cluster.api(), host, kubelet, progress -> gate.pass(kubelet, progress));
       }
+      case CompanionAction.Member member ->
+          new MemberUpgrade(host, cluster.etcd(), member, allServers());
+      case UpgradeAction.EndV2 member -> new V2Shutdown(host, cluster.etcd(), member, allServers());
+      case CompanionAction.Containerd containerd -> new RuntimeUpgrade(host, containerd);
+      case CompanionAction.Runc runc -> new RuncUpgrade(host, runc);
+      case CompanionAction.Dns dns -> new DnsUpgrade(cluster.api(), dns);
       case UpgradeAction.Check check -> new UpgradeCheck(check);
       case UpgradeAction.Uncordon uncordon -> new UpgradeUncordon(cluster.api(), host, uncordon);
     };
+  }
+
+  private Consumer<Work.Progress> allServers() {
+    return HealthGate.ofAll(new LiveControlPlanes(cluster, down), "while etcd is upgraded");
   }
 
   private Work removalWork(Host host, RemovalAction action) {

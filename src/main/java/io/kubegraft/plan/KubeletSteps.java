@@ -1,5 +1,6 @@
 package io.kubegraft.plan;
 
+import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.BrokenDaemonSets;
@@ -11,9 +12,11 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.LiveVersions;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.Waves;
+import io.kubegraft.release.Minor;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -26,7 +29,8 @@ record KubeletSteps(
     UpgradeFindings found,
     UpgradeRequest wanted,
     LiveHosts hosts,
-    LiveVersions versions) {
+    LiveVersions versions,
+    CompanionSteps companions) {
   /// Nodes that a run has cordoned before it was cut off serve again first; one whose kubelet is
   /// next is gone on with.
   List<Step> unfinished(List<HostSpec> going, List<Pass> passes) {
@@ -108,6 +112,7 @@ record KubeletSteps(
                       : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
                   "a kubelet takes over no pods from one of another minor version",
                   last));
+      last = companions.runtime(version, host, last);
     }
     Step restarted =
         steps.add(
@@ -118,7 +123,8 @@ record KubeletSteps(
                 List.of(
                     ReleaseFile.KUBELET.fileName(),
                     ReleaseFile.KUBEADM.fileName(),
-                    ReleaseFile.KUBECTL.fileName())),
+                    ReleaseFile.KUBECTL.fileName()),
+                pauseFlagIn(host, version)),
             new Disruption.Restarts(
                 minor && hosts.isControlPlane(host)
                     ? "the kubelet and the control plane"
@@ -127,6 +133,17 @@ record KubeletSteps(
             "the API servers are at " + version + " by then",
             last);
     return minor && !cordoned ? uncordon(host, version, List.of(restarted)) : restarted;
+  }
+
+  /// The first kubelet that does not know the flag is where it goes.
+  private List<String> pauseFlagIn(HostSpec host, Version version) {
+    Minor without = UpgradePath.WITHOUT_PAUSE_FLAG;
+    return Optional.ofNullable(found.kubelets().get(host.name()))
+        .filter(_ ->
+            version.minor().compareTo(without) >= 0
+                && versions.kubelet(host.nodeName()).minor().compareTo(without) < 0)
+        .map(KubeletSetup::pauseFlagIn)
+        .orElse(List.of());
   }
 
   private Step uncordon(HostSpec host, Version version, List<Step> after) {

@@ -1,6 +1,7 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
@@ -36,7 +37,9 @@ public enum Phase {
   ENDPOINT("The API's new address", true),
   FINISH("Finish and check", true),
   RELEASE("Programs and images of", true),
+  ETCD_UPGRADE("etcd to", false),
   CONTROL_PLANE_UPGRADE("Control planes to", false),
+  DNS_UPGRADE("CoreDNS to", false),
   NODE_UPGRADE("Kubelets to", true),
   CORDON("Cordon", true),
   DRAIN("Drain", true),
@@ -87,10 +90,18 @@ public enum Phase {
     if (plan.steps().stream().anyMatch(step -> step.action() instanceof UpgradeAction)) {
       // What names no version belongs to the step that follows.
       Deque<Part> each = new ArrayDeque<>();
+      Part next = new Part(FINISH, "");
       String version = "";
       for (Step step : plan.steps().reversed()) {
-        version = step.action() instanceof UpgradeAction upgrade ? upgrade.version() : version;
-        each.push(isLeftover(step) ? new Part(FINISH, "") : new Part(of(step), version));
+        if (step.action() instanceof UpgradeAction upgrade) {
+          version = upgrade.version();
+          if (isLeftover(step)) {
+            next = new Part(FINISH, "");
+          } else if (!(upgrade instanceof UpgradeAction.EndV2)) {
+            next = part(upgrade);
+          }
+        }
+        each.push(step.action() instanceof Action.LoadImages ? new Part(RELEASE, version) : next);
       }
       for (Step step : plan.steps()) {
         parts.computeIfAbsent(each.pop(), _ -> new ArrayList<>()).add(step);
@@ -106,20 +117,24 @@ public enum Phase {
     return step.action() instanceof UpgradeAction.Uncordon && step.after().isEmpty();
   }
 
-  /// Of an upgrade.
-  private static Phase of(Step step) {
-    return switch (step.action()) {
-      case UpgradeAction upgrade -> ofUpgrade(upgrade);
-      case EtcdAction.Snapshot _ -> CONTROL_PLANE_UPGRADE;
-      case Action _ -> RELEASE;
-    };
+  private static Part part(UpgradeAction action) {
+    Phase phase = ofUpgrade(action);
+    return new Part(
+        phase,
+        action instanceof CompanionAction own && phase != NODE_UPGRADE
+            ? own.to()
+            : action.version());
   }
 
   private static Phase ofUpgrade(UpgradeAction action) {
     return switch (action) {
       case UpgradeAction.SendRelease _, UpgradeAction.CopyRelease _ -> RELEASE;
+      case CompanionAction.Member _, UpgradeAction.EndV2 _ -> ETCD_UPGRADE;
       case UpgradeAction.ControlPlane _ -> CONTROL_PLANE_UPGRADE;
+      case CompanionAction.Dns _ -> DNS_UPGRADE;
       case UpgradeAction.Cordon _,
+          CompanionAction.Containerd _,
+          CompanionAction.Runc _,
           UpgradeAction.Drain _,
           UpgradeAction.Kubelet _,
           UpgradeAction.Uncordon _,

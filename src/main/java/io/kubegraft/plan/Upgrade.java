@@ -9,7 +9,9 @@ import io.kubegraft.plan.controlplane.ComponentDifferences;
 import io.kubegraft.plan.etcd.Backup;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.node.HoldingBudgets;
+import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
@@ -18,10 +20,16 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.Afterwards;
+import io.kubegraft.plan.upgrade.Cautions;
+import io.kubegraft.plan.upgrade.CompanionWay;
+import io.kubegraft.plan.upgrade.EtcdObstacles;
+import io.kubegraft.plan.upgrade.Lacking;
 import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.LiveVersions;
 import io.kubegraft.plan.upgrade.Obstacles;
 import io.kubegraft.plan.upgrade.ReleaseSteps;
+import io.kubegraft.plan.upgrade.Supplies;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
@@ -29,8 +37,6 @@ import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.Waves;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
-import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -51,8 +57,9 @@ import java.util.stream.Stream;
 ///
 /// 1. Every host gets the programs and images that it will need: one from this machine, the others
 ///    from that one. Nothing that runs is touched.
-/// 2. Control planes follow one by one, the one through which the cluster is read last.
-/// 3. Then the kubelets, one node after the other: cordon, drain, change, prove, uncordon. So a
+/// 2. etcd follows member by member, where {@link CompanionWay} says so.
+/// 3. Control planes follow one by one, the one through which the cluster is read last.
+/// 4. Then the kubelets, one node after the other: cordon, drain, change, prove, uncordon. So a
 ///    kubelet is never newer than an API server.
 public final class Upgrade {
   private final ClusterSpec spec;
@@ -63,8 +70,7 @@ public final class Upgrade {
   private final LiveVersions versions;
   private final StepList steps = new StepList();
   private final LiveHosts hosts;
-  private final ReleaseSteps releaseSteps;
-  private final KubeletSteps kubeletSteps;
+  private final Supplies supplies;
 
   private Upgrade(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
     this.spec = spec;
@@ -74,26 +80,36 @@ public final class Upgrade {
     this.admission = new UpgradeAdmission(spec, found, wanted);
     this.versions = new LiveVersions(found);
     this.hosts = new LiveHosts(spec, found);
-    this.releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions);
-    this.kubeletSteps = new KubeletSteps(steps, found, wanted, hosts, versions);
+    this.supplies = new Supplies(found, wanted, hosts);
   }
 
-  public static Plan plan(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
+  /// @param lacking what must be fetched before there can be steps
+  public record Outcome(Plan plan, Optional<Lacking> lacking) {}
+
+  public static Outcome plan(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
     return new Upgrade(spec, found, wanted).plan();
   }
 
-  private Plan plan() {
+  private Outcome plan() {
     List<Refusal> refusals = admission.refusals(versions);
     if (!refusals.isEmpty()) {
-      return refused(refusals);
+      return refused(refusals, List.of(), Optional.empty());
     }
     List<Node> known =
         state.nodes().stream().filter(node -> hosts.of(node.name()).isPresent()).toList();
-    Map<Minor, Version> releases = wanted.to().among(found.releases(), machines(known));
-    Optional<Refusal> impossible = backwards().or(() -> missing(known, releases));
+    Version server = versions.oldestServer();
+    List<Minor> needed =
+        UpgradePath.needed(server, versions.oldestKubelet(names(known)), wanted.to().minor());
+    Optional<Refusal> impossible = backwards().or(() -> tooOld(needed.getFirst()));
     if (impossible.isPresent()) {
-      return refused(List.of(impossible.get()));
+      return refused(List.of(impossible.get()), List.of(), Optional.empty());
     }
+    Map<Minor, Version> releases = wanted.to().among(found.releases(), hosts.machines());
+    Optional<Lacking> lacking = supplies.releases(needed, releases, versions.newestServer());
+    return lacking.isPresent() ? refused(List.of(), List.of(), lacking) : plan(known, releases);
+  }
+
+  private Outcome plan(List<Node> known, Map<Minor, Version> releases) {
     Version target = Optional.ofNullable(releases.get(wanted.to().minor())).orElseThrow();
     List<LeftOut> leftOut = admission.leftBehind(passes(names(known), target, releases), versions);
     Set<String> behind = leftOut.stream().map(LeftOut::host).collect(Collectors.toSet());
@@ -104,12 +120,13 @@ public final class Upgrade {
             .toList();
     List<Pass> passes = passes(going.stream().map(HostSpec::nodeName).toList(), target, releases);
     Set<String> drained = drained(going, passes);
-    Obstacles obstacles = new Obstacles(found, wanted, versions.oldestServer().minor(), drained);
+    CompanionWay way = new CompanionWay(found, wanted, hosts, passes, going);
+    Obstacles obstacles =
+        new Obstacles(found, wanted, hosts, versions.oldestServer().minor(), drained);
     List<Refusal> late =
         Stream.of(
                 limited(passes),
                 tooFarBehind(going, target),
-                admission.etcdTooOld(target),
                 admission.room(
                     new Waves(hosts, found.occupancy(), wanted.atOnce())
                         .of(
@@ -118,38 +135,41 @@ public final class Upgrade {
                                 .toList())))
             .flatMap(Optional::stream)
             .collect(Collectors.toCollection(ArrayList::new));
+    late.addAll(new EtcdObstacles(found, hosts, way).refusals(target));
     late.addAll(admission.lostSettings());
+    late.addAll(supplies.damaged());
     late.addAll(obstacles.refusals());
-    if (!late.isEmpty()) {
-      return new Plan(List.of(), late, leftOut, List.of(), new TreeSet<>());
+    Optional<Lacking> lacking = supplies.companions(passes, way);
+    if (!late.isEmpty() || lacking.isPresent()) {
+      return refused(late, leftOut, lacking);
     }
     List<Note> notes = notes(drained, obstacles, target);
-    List<Step> before = kubeletSteps.unfinished(going, passes);
-    for (Pass pass : passes) {
-      Version kubeadm =
-          Objects.requireNonNull(releases.get(UpgradePath.kubeadm(pass.version().minor())));
-      before = pass(pass, kubeadm, going, before);
+    boolean newMinor = versions.oldestServer().minor().compareTo(target.minor()) < 0;
+    addSteps(passes, releases, going, way);
+    notes.addAll(way.notes());
+    if (newMinor) {
+      notes.addAll(new Cautions(found, target.minor(), newRuntimes()).notes());
     }
-    return new Plan(
-        steps.all(),
-        List.of(),
-        leftOut,
-        steps.all().isEmpty() ? done(going, target) : notes,
-        opens());
+    notes.addAll(new Afterwards(found, steps.all(), target).notes());
+    return new Outcome(
+        new Plan(
+            steps.all(),
+            List.of(),
+            leftOut,
+            steps.all().isEmpty() ? done(going, target) : notes,
+            opens()),
+        Optional.empty());
   }
 
-  private static Plan refused(List<Refusal> refusals) {
-    return new Plan(List.of(), refusals, List.of(), List.of(), new TreeSet<>());
+  private Outcome refused(
+      List<Refusal> refusals, List<LeftOut> leftOut, Optional<Lacking> lacking) {
+    List<Refusal> all = new ArrayList<>(refusals);
+    lacking.ifPresent(it -> all.add(supplies.refusal(it, versions.oldestServer())));
+    return new Outcome(new Plan(List.of(), all, leftOut, List.of(), new TreeSet<>()), lacking);
   }
 
   private static List<String> names(List<Node> nodes) {
     return nodes.stream().map(Node::name).toList();
-  }
-
-  private static Set<Architecture> machines(Collection<Node> nodes) {
-    return nodes.stream()
-        .flatMap(node -> Architecture.parse(node.architecture()).stream())
-        .collect(Collectors.toSet());
   }
 
   private Optional<Refusal> backwards() {
@@ -173,52 +193,19 @@ public final class Upgrade {
         : Optional.empty();
   }
 
-  private Optional<Refusal> missing(List<Node> known, Map<Minor, Version> releases) {
-    Version server = versions.oldestServer();
-    List<Minor> needed =
-        UpgradePath.needed(server, versions.oldestKubelet(names(known)), wanted.to().minor());
-    if (needed.getFirst().compareTo(UpgradePath.FIRST) < 0) {
-      return Optional.of(
-          new Refusal(
-              Code.NOT_SUPPORTED,
-              "kubegraft upgrades to "
-                  + UpgradePath.FIRST
-                  + " and newer, and the cluster runs "
-                  + server,
-              Next.words(
-                  "bring all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
-    }
-    List<String> missing =
-        needed.stream()
-            .flatMap(minor -> Stream.of(minor, UpgradePath.kubeadm(minor)))
-            .distinct()
-            .filter(minor ->
-                Optional.ofNullable(releases.get(minor))
-                    // What runs already is not taken back.
-                    .filter(version ->
-                        !version.minor().equals(versions.newestServer().minor())
-                            || version.compareTo(versions.newestServer()) >= 0)
-                    .isEmpty())
-            .map(minor ->
-                minor.equals(wanted.to().minor()) ? wanted.to().toString() : minor.toString())
-            .toList();
-    return missing.isEmpty()
+  /// @param first minor version on the way
+  private Optional<Refusal> tooOld(Minor first) {
+    return first.compareTo(UpgradePath.FIRST) >= 0
         ? Optional.empty()
         : Optional.of(
             new Refusal(
-                Code.UPGRADE_REFUSED,
-                "the way from %s to %s needs releases that are not in %s: %s"
-                    .formatted(server, wanted.to(), wanted.folder(), String.join(", ", missing)),
-                Next.here(
-                        "kubegraft fetch "
-                            + String.join(" ", missing)
-                            + " --into "
-                            + Shell.word(wanted.folder())
-                            + machines(known).stream()
-                                .sorted()
-                                .map(each -> " --arch " + each)
-                                .collect(Collectors.joining()))
-                    .thenApply()));
+                Code.NOT_SUPPORTED,
+                "kubegraft upgrades to "
+                    + UpgradePath.FIRST
+                    + " and newer, and the cluster runs "
+                    + versions.oldestServer(),
+                Next.words(
+                    "bring all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
   }
 
   private List<Pass> passes(
@@ -286,14 +273,37 @@ public final class Upgrade {
                         .then(Next.kubegraft("status"))));
   }
 
-  private List<Step> pass(Pass pass, Version kubeadm, List<HostSpec> going, List<Step> before) {
-    List<Step> last = new ArrayList<>(releaseSteps.bring(pass, kubeadm, going, before));
-    last.addAll(before);
-    if (pass.controlPlanes()) {
-      last = controlPlanes(pass.version(), kubeadm, last);
-      versions.controlPlanesReach(pass.version());
+  private void addSteps(
+      List<Pass> passes, Map<Minor, Version> releases, List<HostSpec> going, CompanionWay way) {
+    ReleaseSteps releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions, way);
+    CompanionSteps companions = new CompanionSteps(steps, spec, state, hosts, way);
+    KubeletSteps kubelets = new KubeletSteps(steps, found, wanted, hosts, versions, companions);
+    List<Step> last = kubelets.unfinished(going, passes);
+    for (Pass pass : passes) {
+      Version version = pass.version();
+      Version kubeadm = Objects.requireNonNull(releases.get(UpgradePath.kubeadm(version.minor())));
+      last =
+          Stream.concat(releaseSteps.bring(pass, kubeadm, going, last).stream(), last.stream())
+              .toList();
+      last = companions.etcd(version, last);
+      if (pass.controlPlanes()) {
+        last = controlPlanes(version, kubeadm, last);
+        versions.controlPlanesReach(version);
+      }
+      last = companions.dns(version, last);
+      if (pass.kubelets()) {
+        last = kubelets.upgrade(version, going, last);
+      }
     }
-    return pass.kubelets() ? kubeletSteps.upgrade(pass.version(), going, last) : last;
+  }
+
+  /// Names of the nodes that get another containerd.
+  private Set<String> newRuntimes() {
+    Map<String, String> nodes = spec.nodeNames();
+    return steps.all().stream()
+        .filter(step -> step.action() instanceof CompanionAction.Containerd)
+        .map(step -> nodes.getOrDefault(step.host(), step.host()))
+        .collect(Collectors.toSet());
   }
 
   /// The first one changes what all have in common. Where that is all that a run was cut off
@@ -307,7 +317,14 @@ public final class Upgrade {
     List<Step> last =
         old.isEmpty()
             ? before
-            : Backup.beforeUpgrading(steps, spec, state, before).map(List::of).orElse(before);
+            : Backup.beforeUpgrading(
+                    steps,
+                    spec,
+                    state,
+                    "a newer API server may store what an older one does not understand",
+                    before)
+                .map(List::of)
+                .orElse(before);
     for (HostSpec host : changed) {
       last =
           List.of(
@@ -317,7 +334,8 @@ public final class Upgrade {
                       host.nodeName(),
                       version.toString(),
                       UpgradeAction.kubeadm(version.toString(), kubeadm.toString()),
-                      !common && host.equals(changed.getFirst())),
+                      !common && host.equals(changed.getFirst()),
+                      !EtcdHosts.isExternal(state)),
                   new Disruption.Restarts("the API server", host.name()),
                   all.size() == 1
                       ? "it is the only one: the API is away for some seconds"
@@ -345,7 +363,7 @@ public final class Upgrade {
           new Note(
               Many.names(without)
                   + (without.size() == 1 ? " is" : " are")
-                  + " not Ready, not in the inventory or can't be reached: the kubelet stays as it"
+                  + " not Ready, not in the inventory, out of reach or without containerd: the kubelet stays as it"
                   + " is, and the image of the new kube-proxy must come from a registry"));
     }
     notes.addAll(obstacles.notes());
@@ -356,11 +374,6 @@ public final class Upgrade {
                 ComponentDifferences.changedByUpgrade(
                         running, state.settings(), found.verdicts()::refuse)
                     .ifPresent(notes::add));
-    notes.add(
-        new Note(
-            "etcd, containerd, the pod network and CoreDNS stay at their versions; look whether"
-                + " they support Kubernetes "
-                + target.minor()));
     return notes;
   }
 

@@ -12,21 +12,23 @@ import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.Evictions;
-import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.LiveVersions;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
-import io.kubegraft.release.Minor;
+import io.kubegraft.release.Companion;
+import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +41,11 @@ import java.util.stream.Stream;
 
 /// May this cluster be upgraded, and whose kubelet stays behind? Unknown is not healthy.
 final class UpgradeAdmission {
-  /// From this minor version on a kubelet ends on cgroup version 1, unless it is told not to.
-  private static final int ENDS_ON_CGROUP_1 = 35;
-
-  /// From this one on it asks the runtime for what containerd 1 does not know.
+  /// From this minor version on a kubelet asks the runtime for what containerd 1 does not know.
   private static final int ENDS_WITH_CONTAINERD_1 = 38;
 
   private static final String CGROUP_1 =
-      "the host has cgroup version 1 (needs 2 from 1." + ENDS_ON_CGROUP_1 + " on)";
+      "the host has cgroup version 1 (needs 2 from " + UpgradePath.ENDS_ON_CGROUP_1 + " on)";
 
   private static final int KIB_IN_MIB = 1024;
 
@@ -73,7 +72,6 @@ final class UpgradeAdmission {
     refusals.addAll(api.beforeGrowing());
     new EtcdSoundness(spec, state, List.of()).always().ifPresent(refusals::add);
     unfinished().ifPresent(refusals::add);
-    notSupported().ifPresent(refusals::add);
     versions
         .unknown()
         .forEach((who, version) ->
@@ -114,16 +112,11 @@ final class UpgradeAdmission {
                 Next.kubegraft("apply")));
   }
 
-  private Optional<Refusal> notSupported() {
-    if (!EtcdHosts.isExternal(state)) {
-      return Optional.of(
-          new Refusal(
-              Code.NOT_SUPPORTED,
-              "kubeadm runs this cluster's etcd, and an upgrade would replace it, too. kubegraft"
-                  + " upgrades only clusters whose etcd runs as a service",
-              Next.on(state.api().coordinator(), "kubeadm upgrade plan")));
-    }
-    return Optional.empty();
+  private static Refusal otherRuntime(Node node) {
+    return new Refusal(
+        Code.NOT_SUPPORTED,
+        node.name() + " runs " + node.containerRuntime() + ", and kubegraft needs containerd",
+        Next.words("upgrade this node with the tool that set it up"));
   }
 
   /// Each must be there: kubeadm changes them one by one, and two must not be far apart.
@@ -155,6 +148,8 @@ final class UpgradeAdmission {
                 Code.UPGRADE_REFUSED,
                 "control plane " + host.name() + " is " + node.readiness(),
                 Next.kubectl("describe node " + node.name())));
+      } else if (!LiveHosts.hasContainerd(node)) {
+        refusals.add(otherRuntime(node));
       } else if (!found.running().controlPlanes().containsKey(node.name())) {
         refusals.add(
             new Refusal(
@@ -174,15 +169,26 @@ final class UpgradeAdmission {
   }
 
   private boolean hasNoRoom(HostSpec host) {
-    return Optional.ofNullable(found.kubelets().get(host.name()))
-        .filter(kubelet -> kubelet.freeKib() / KIB_IN_MIB < MIB_NEEDED)
-        .isPresent();
+    return hasDiskPressure(host)
+        || Optional.ofNullable(found.kubelets().get(host.name()))
+            .filter(kubelet -> kubelet.freeKib() / KIB_IN_MIB < MIB_NEEDED)
+            .isPresent();
+  }
+
+  /// Its kubelet would delete the new images before they are used.
+  private boolean hasDiskPressure(HostSpec host) {
+    return state.node(host.nodeName()).stream()
+        .flatMap(node -> node.taints().stream())
+        .anyMatch(taint -> taint.startsWith("node.kubernetes.io/disk-pressure"));
   }
 
   private Refusal noRoom(HostSpec host) {
     return new Refusal(
         Code.HOST_DISK,
-        "less than %d MB are free in /var/lib on %s".formatted(MIB_NEEDED, host.name()),
+        hasDiskPressure(host)
+            ? "the kubelet on %s finds too little free disk space (DiskPressure)"
+                .formatted(host.name())
+            : "less than %d MB are free in /var/lib on %s".formatted(MIB_NEEDED, host.name()),
         Next.on(host.name(), "df -h /var/lib").thenApply());
   }
 
@@ -192,7 +198,7 @@ final class UpgradeAdmission {
     for (HostSpec host : spec.hosts()) {
       state
           .node(host.nodeName())
-          .filter(_ -> Newcomers.isLiveNode(host, state))
+          .filter(_ -> wanted.covers(host.name()) && Newcomers.isLiveNode(host, state))
           .filter(node ->
               passes.stream()
                   .anyMatch(pass ->
@@ -242,15 +248,9 @@ final class UpgradeAdmission {
 
   private Optional<LeftOut> unfit(
       HostSpec host, Node node, KubeletSetup kubelet, List<Pass> passes) {
-    if (kubelet.owner().isPresent()) {
-      return Optional.of(
-          new LeftOut(
-              host.name(),
-              Code.NOT_SUPPORTED,
-              "its kubelet is from the package "
-                  + kubelet.owner().get()
-                  + ", and kubegraft replaces only programs that no package owns",
-              Next.words("upgrade the package there, on the drained node").thenApply()));
+    if (!LiveHosts.hasContainerd(node)) {
+      Refusal why = otherRuntime(node);
+      return Optional.of(new LeftOut(host.name(), why.code(), why.what(), why.next()));
     }
     List<String> refused =
         passes.stream()
@@ -274,11 +274,7 @@ final class UpgradeAdmission {
   }
 
   private static Next mend(HostSpec host, KubeletSetup kubelet, List<String> refused) {
-    Optional<String> config =
-        kubelet.arguments().stream()
-            .filter(argument -> argument.startsWith("--config="))
-            .map(argument -> argument.substring("--config=".length()))
-            .reduce((_, last) -> last);
+    Optional<String> config = kubelet.config();
     Next flags =
         Next.on(host.name(), "systemctl cat kubelet").as("shows where its flags come from");
     return refused.contains(CGROUP_1) && config.isPresent()
@@ -301,10 +297,25 @@ final class UpgradeAdmission {
         .getOrDefault(host.name(), List.of())
         .forEach(why -> reasons.add(why + " (" + version + ")"));
     int minor = version.minor().minor();
-    if (minor >= ENDS_ON_CGROUP_1 && kubelet.cgroupVersion() == 1 && !kubelet.acceptsCgroup1()) {
+    found.releases().stream()
+        .filter(it -> it.version().equals(version))
+        .filter(it -> it.architecture().toString().equals(node.architecture()))
+        .flatMap(it ->
+            found
+                .verdicts()
+                .lacksGlibc(it.file(ReleaseFile.KUBELET).shown(), kubelet.glibc())
+                .stream())
+        .forEach(glibc ->
+            reasons.add(
+                "it needs glibc %s, and the host has %s".formatted(glibc, kubelet.glibc())));
+    if (version.minor().compareTo(UpgradePath.ENDS_ON_CGROUP_1) >= 0
+        && kubelet.cgroupVersion() == 1
+        && !kubelet.acceptsCgroup1()) {
       reasons.add(CGROUP_1);
     }
-    if (minor >= ENDS_WITH_CONTAINERD_1 && node.containerRuntime().startsWith("containerd://1.")) {
+    if (minor >= ENDS_WITH_CONTAINERD_1
+        && node.containerRuntime().startsWith("containerd://1.")
+        && !getsContainerd(kubelet, version)) {
       reasons.add(
           node.containerRuntime().replace("://", " ")
               + " is too old (needs 2.0 from 1."
@@ -314,27 +325,14 @@ final class UpgradeAdmission {
     return reasons.stream();
   }
 
-  /// The oldest etcd beside which Kubernetes is supported, from its own kubeadm: it looks at that
-  /// only when a cluster is made.
-  Optional<Refusal> etcdTooOld(Version target) {
-    int minor = target.minor().minor();
-    Version least = new Version(new Minor(3, 5), minor < 34 ? 11 : minor < 35 ? 21 : 24);
-    List<String> old =
-        state.etcd().members().stream()
-            .filter(member ->
-                Version.parse(member.version())
-                    .filter(version -> version.compareTo(least) < 0)
-                    .isPresent())
-            .map(member -> member.name() + " (" + member.version() + ")")
-            .toList();
-    return old.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.UPGRADE_REFUSED,
-                "Kubernetes %s needs etcd %s or newer, and these members are older: %s"
-                    .formatted(target.minor(), least.toString().substring(1), Many.names(old)),
-                Next.words("upgrade etcd with Kubespray first").thenApply()));
+  private boolean getsContainerd(KubeletSetup kubelet, Version version) {
+    return kubelet
+        .containerd()
+        .filter(it -> it.owner().isEmpty())
+        .flatMap(it -> Version.parse(it.version()))
+        .filter(
+            runs -> !wanted.companions().way(Companion.CONTAINERD, runs, version.minor()).isEmpty())
+        .isPresent();
   }
 
   /// @param waves nodes that are empty at the same time

@@ -221,7 +221,7 @@ public enum Code {
           + "change that is not finished. `kubegraft fetch` downloads releases."),
   REMOVED_API(
       Group.CLUSTER,
-      "Clients may still use an API that the upgrade removes",
+      "Clients or stored objects may still use an API that the upgrade removes",
       "Each API server tells which deprecated APIs were asked for since it started (the metric "
           + "`apiserver_requested_deprecated_apis`), but not by whom: it may be Kubernetes' own garbage "
           + "collector. Update the clients, then continue with `--accept-removed-api GROUP/VERSION`."),
@@ -384,8 +384,14 @@ public enum Code {
       Group.STEPS,
       "A program of the new version did not start",
       "The old one runs again: kubeadm puts the old static pods back, and kubegraft the old "
-          + "kubelet. The message shows the log of the new one. The same command continues where "
+          + "kubelet, containerd or CoreDNS. The message shows why. The same command continues where "
           + "it stopped."),
+  UPGRADE_ETCD(
+      Group.STEPS,
+      "A member of etcd did not get its new version",
+      "No further member is touched, and the message says which version this one runs. The same "
+          + "command tries again; `--keep etcd` upgrades Kubernetes alone. Members of two minor "
+          + "versions work together meanwhile."),
   UPGRADE_WORKLOADS(
       Group.STEPS,
       "A workload has fewer ready pods than before a drain",
@@ -493,7 +499,7 @@ public enum Code {
       Group.RELEASES,
       "A release of Kubernetes can't be fetched",
       "The site does not answer, has no such version, or lacks a file. The message shows the exact"
-          + " address. `--from` names a mirror of https://dl.k8s.io; HTTPS_PROXY, HTTP_PROXY and"
+          + " address. `fetch` has options for mirrors, and `upgrade` takes those of the inventory; HTTPS_PROXY, HTTP_PROXY and"
           + " NO_PROXY are respected. For a mirror whose certificate a CA of your own has signed,"
           + " add that CA to this machine's, or name its file in SSL_CERT_FILE."),
   RELEASE_CHECKSUM(

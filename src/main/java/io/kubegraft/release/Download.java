@@ -29,14 +29,18 @@ final class Download {
   private final Path begun;
   private final Path file;
 
-  /// @param begun where it grows
   /// @param file its name in the end
-  Download(ReleaseSite site, URI address, Sha256 published, Path begun, Path file) {
+  Download(ReleaseSite site, URI address, Sha256 published, Path file) {
     this.site = site;
     this.address = address;
     this.published = published;
-    this.begun = begun;
+    this.begun = begun(file);
     this.file = file;
+  }
+
+  /// Where a file grows.
+  static Path begun(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".part");
   }
 
   /// @param arrived told how much of the file is here

@@ -115,7 +115,6 @@ public final class Fetch {
               site,
               site.address(wanted.version(), wanted.architecture(), wanted.file()),
               missing.sum(),
-              folder.begun(wanted.version(), wanted.architecture(), wanted.file()),
               file)
           .run(
               here -> watcher.arrived(name, here, missing.size()),

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public record ReleaseFolder(Path root) {
 
   /// What of a file has come so far.
   Path begun(Version version, Architecture architecture, ReleaseFile file) {
-    return of(version, architecture).resolve("." + file.fileName() + ".part");
+    return Download.begun(file(version, architecture, file));
   }
 
   /// All that are complete, oldest first; empty if there is no such folder.
@@ -86,16 +85,8 @@ public record ReleaseFolder(Path root) {
     Map<ReleaseFile, Sha256> known = new EnumMap<>(ReleaseFile.class);
     try (InputStream in = Files.newInputStream(sums)) {
       String text = new String(in.readNBytes(LONGEST_SUMS), StandardCharsets.ISO_8859_1);
-      for (String line : text.split("\\R")) {
-        // A star stands before the name where sha256sum was told to read in binary.
-        String[] parts = line.split(" [ *]", 2);
-        if (parts.length == 2) {
-          Sha256.parse(parts[0])
-              .ifPresent(sum ->
-                  Arrays.stream(ReleaseFile.values())
-                      .filter(file -> file.fileName().equals(parts[1]))
-                      .forEach(file -> known.put(file, sum)));
-        }
+      for (ReleaseFile file : ReleaseFile.values()) {
+        Sha256.listed(text, file.fileName()).ifPresent(sum -> known.put(file, sum));
       }
     }
     return known;
@@ -107,7 +98,7 @@ public record ReleaseFolder(Path root) {
   void complete(Version version, Architecture architecture, Map<ReleaseFile, Sha256> sums)
       throws IOException {
     Path folder = of(version, architecture);
-    Path begun = folder.resolve("." + SUMS + ".part");
+    Path begun = Download.begun(folder.resolve(SUMS));
     Files.writeString(
         begun,
         new EnumMap<>(sums)

@@ -13,8 +13,8 @@ import java.util.function.Function;
 /// Where releases are published, or a mirror of it: what lies at which address, and its small
 /// texts.
 public final class ReleaseSite implements AutoCloseable {
-  /// A version or a checksum. What is longer is something else.
-  private static final int LONGEST_TEXT = 4096;
+  /// A version, a list of checksums or an image's manifest. What is longer is something else.
+  private static final int LONGEST_TEXT = 1 << 18;
 
   private static final int SHOWN = 60;
   private static final int OK = 200;
@@ -66,7 +66,7 @@ public final class ReleaseSite implements AutoCloseable {
     return under("release/" + version + "/bin/linux/" + architecture + "/" + file.fileName());
   }
 
-  private URI under(String path) {
+  URI under(String path) {
     return URI.create(base + "/" + path);
   }
 
@@ -89,17 +89,32 @@ public final class ReleaseSite implements AutoCloseable {
     return text(URI.create(file + ".sha256"), text -> Sha256.parse(text.split("\\s", 2)[0]));
   }
 
+  /// The same from a list of checksums.
+  Sha256 checksum(URI list, String file) {
+    return text(list, text -> Sha256.listed(text, file));
+  }
+
   private <T> T text(URI address, Function<String, Optional<T>> meaning) {
+    return small(address, Map.of(), body -> meaning.apply(text(body)));
+  }
+
+  private static String text(byte[] body) {
+    return new String(body, StandardCharsets.UTF_8).strip();
+  }
+
+  /// @param meaning empty if it is not what such an address has
+  <T> T small(URI address, Map<String, String> headers, Function<byte[], Optional<T>> meaning) {
     return tries.until(
         () -> {
-          HttpResponse<InputStream> response = web.ask("GET", address, Map.of());
+          HttpResponse<InputStream> response = web.ask("GET", address, headers);
           try (Body body = new Body(response.body(), patience.silence())) {
             if (response.statusCode() != OK) {
               throw new TroubleException(new Trouble.Status(address, response.statusCode()));
             }
-            String text = new String(body.start(LONGEST_TEXT), StandardCharsets.UTF_8).strip();
+            byte[] content = body.start(LONGEST_TEXT);
+            String text = text(content);
             return meaning
-                .apply(text)
+                .apply(content)
                 .orElseThrow(() ->
                     new TroubleException(
                         new Trouble.Nonsense(

@@ -24,6 +24,20 @@ public record Sha256(String hex) {
         : Optional.empty();
   }
 
+  /// @param list as `sha256sum` writes it, also inside a signed message
+  static Optional<Sha256> listed(String list, String file) {
+    return list.lines()
+        // A star stands before the name where sha256sum was told to read in binary.
+        .map(line -> line.strip().split(" [ *]", 2))
+        .filter(parts -> parts.length == 2 && parts[1].equals(file))
+        .flatMap(parts -> parse(parts[0]).stream())
+        .findFirst();
+  }
+
+  static Sha256 of(byte[] content) {
+    return new Sha256(HexFormat.of().formatHex(digest().digest(content)));
+  }
+
   /// Reads the whole file, piece by piece.
   public static Sha256 of(Path file) throws IOException {
     MessageDigest digest = digest();

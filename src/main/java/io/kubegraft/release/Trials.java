@@ -14,7 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Asks the programs of releases about settings, and remembers the answers: a plan is made twice,
 /// and most hosts ask the same. Nothing is run whose checksum is wrong.
 public final class Trials {
-  private final Map<Release.Stored, Boolean> whole = new ConcurrentHashMap<>();
+  private final Map<Path, Optional<Sha256>> sums = new ConcurrentHashMap<>();
+  private final Map<Path, Optional<Minor>> glibc = new HashMap<>();
   private final Map<Question, Answer> answers = new HashMap<>();
 
   /// Would this program start with these arguments?
@@ -30,13 +31,45 @@ public final class Trials {
   }
 
   private boolean isWhole(Release.Stored file) {
-    return whole.computeIfAbsent(
+    return has(file.path(), file.sha256());
+  }
+
+  public boolean isWhole(StoredCompanion file) {
+    return has(file.path(), file.sha256());
+  }
+
+  private boolean has(Path file, Sha256 sum) {
+    return sums.computeIfAbsent(
+            file,
+            _ -> {
+              try {
+                return Optional.of(Sha256.of(file));
+              } catch (IOException e) {
+                return Optional.empty();
+              }
+            })
+        .equals(Optional.of(sum));
+  }
+
+  /// The glibc that a kubelet needs; empty if it needs none, or can't be read.
+  public Optional<Minor> glibc(Release.Stored program) {
+    return glibc(program.path());
+  }
+
+  /// The same of a companion's programs.
+  public Optional<Minor> glibc(StoredCompanion programs) {
+    return glibc(programs.path());
+  }
+
+  private Optional<Minor> glibc(Path file) {
+    return glibc.computeIfAbsent(
         file,
         _ -> {
           try {
-            return Sha256.of(file.path()).equals(file.sha256());
+            return NeededGlibc.of(file);
           } catch (IOException e) {
-            return false;
+            // Its checksum tells that it is damaged.
+            return Optional.empty();
           }
         });
   }

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A released version of Kubernetes, such as v1.37.2. Alphas, betas and candidates are none.
+/// A released version of Kubernetes or a companion, such as v1.37.2. Alphas, betas and candidates
+/// are none.
 public record Version(Minor minor, int patch) implements Comparable<Version> {
   private static final Pattern WRITTEN = Pattern.compile("(v?[\\d.]+)\\.(0|[1-9]\\d{0,3})");
 
@@ -25,9 +26,14 @@ public record Version(Minor minor, int patch) implements Comparable<Version> {
         .compare(this, other);
   }
 
+  /// Without a `v`.
+  public String numbers() {
+    return minor + "." + patch;
+  }
+
   /// With a `v`, as Kubernetes writes it.
   @Override
   public String toString() {
-    return "v" + minor + "." + patch;
+    return "v" + numbers();
   }
 }

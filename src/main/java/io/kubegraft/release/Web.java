@@ -31,6 +31,9 @@ final class Web implements AutoCloseable {
   /// For the site itself: wherever it leads, nobody gets its login.
   private final Optional<Login> login;
 
+  /// In the place of the login, where a registry has given one.
+  private volatile Optional<String> token = Optional.empty();
+
   private final URI site;
 
   /// @param site without its login
@@ -51,6 +54,10 @@ final class Web implements AutoCloseable {
             .connectTimeout(CONNECTED);
     Authorities.of(environment).ifPresent(builder::sslContext);
     this.client = builder.build();
+  }
+
+  void useToken(Optional<String> other) {
+    token = other;
   }
 
   /// @throws TroubleException if there is no answer, or it leads astray
@@ -95,9 +102,11 @@ final class Web implements AutoCloseable {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(at).method(method, HttpRequest.BodyPublishers.noBody());
     headers.forEach(request::header);
-    login
+    token
+        .map(known -> "Bearer " + known)
+        .or(() -> login.map(Login::header))
         .filter(_ -> isSite(at))
-        .ifPresent(known -> request.header("Authorization", known.header()));
+        .ifPresent(known -> request.header("Authorization", known));
     proxies.login(at).ifPresent(known -> request.header("Proxy-Authorization", known.header()));
     CompletableFuture<HttpResponse<InputStream>> response =
         client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());

@@ -7,9 +7,13 @@ import io.kubegraft.diagram.Svg;
 import io.kubegraft.plan.step.EtcdShape;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /// The cluster before the run and after it. After it, each host is drawn as its steps ended.
 final class Pictures {
+  private static final Pattern VERSION = Pattern.compile("v\\d+\\.\\d+\\.\\d+");
+
   private Pictures() {}
 
   static void write(HtmlWriter html, KeptRun run) {
@@ -23,7 +27,9 @@ final class Pictures {
                 picture(
                     html,
                     run.ending() == Ending.RUNNING ? "Now" : "After",
-                    setting.seen().orElseGet(() -> after(run, setting.planned())));
+                    setting
+                        .seen()
+                        .orElseGet(() -> after(run, setting.before(), setting.planned())));
               },
               "class",
               "pictures");
@@ -39,17 +45,41 @@ final class Pictures {
         });
   }
 
-  static Diagram after(KeptRun run, Diagram planned) {
+  static Diagram after(KeptRun run, Diagram before, Diagram planned) {
     return new Diagram(
         run.ending() == Ending.RUNNING ? "Now" : "After the run",
         planned.cluster(),
-        planned.version(),
+        reached(run.steps(), "control-plane").orElse(before.version()),
         etcd(run, planned),
         planned.access(),
         planned.machines().stream()
             .filter(machine -> !isOut(run, machine))
+            .map(machine -> kubelet(run, before, machine))
             .map(machine -> state(run, machine).map(machine::with).orElse(machine))
             .toList());
+  }
+
+  /// With the kubelet that an upgrade has brought it by now, not the one that it is to end with.
+  private static Machine kubelet(KeptRun run, Diagram before, Machine machine) {
+    List<KeptStep> own =
+        run.steps().stream().filter(step -> step.host().equals(machine.host())).toList();
+    return reached(own, "new-kubelet")
+        .or(() ->
+            before.machines().stream()
+                .filter(was -> was.host().equals(machine.host()))
+                .map(Machine::version)
+                .findFirst())
+        .map(machine::at)
+        .orElse(machine);
+  }
+
+  /// The version that the last step of this kind names, of those that are done.
+  private static Optional<String> reached(List<KeptStep> steps, String kind) {
+    return steps.stream()
+        .filter(step -> step.kind().equals(kind) && step.ended())
+        .flatMap(step -> VERSION.matcher(step.what()).results().limit(1))
+        .map(MatchResult::group)
+        .reduce((_, last) -> last);
   }
 
   /// A plan that was to change nothing of it has left it as it was.

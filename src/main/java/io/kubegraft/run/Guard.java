@@ -5,6 +5,7 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.time.Duration;
@@ -57,7 +58,9 @@ public final class Guard implements Consumer<Step> {
       return;
     }
     boolean all = !(step.action() instanceof Action.Join);
-    long end = System.nanoTime() + patience.toNanos();
+    // What an upgrade that was killed has set going may still be restarting a server.
+    long end =
+        System.nanoTime() + patience.toNanos() * (step.action() instanceof UpgradeAction ? 6 : 1);
     List<Trouble> troubles = vitals.troubles(all);
     while (!troubles.isEmpty() && System.nanoTime() < end) {
       try {

@@ -1,6 +1,7 @@
 package io.kubegraft.run;
 
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
@@ -155,7 +156,9 @@ public final class Lanes {
             COPIES;
         case EtcdAction.CopyEtcd _ -> ETCD_COPIES;
         case ControlPlaneAction.UpdateProxy _, ControlPlaneAction.HaproxyServers _ -> PROXIES;
-        case RemovalAction.Drain _, UpgradeAction.Drain _ -> DRAINS;
+        case RemovalAction.Drain _ -> DRAINS;
+        // The plan says which nodes are away together, and a control plane is away alone.
+        case UpgradeAction.Drain _, UpgradeAction.Kubelet _, CompanionAction.Containerd _ -> OPEN;
         case ControlPlaneAction.UpdateApiServer _ -> ALONE_WITHOUT_JOINS;
         case ControlPlaneAction.JoinControlPlane _ -> ALONE;
         case Action _ -> step.disrupts() instanceof Disruption.None ? OPEN : ALONE;

@@ -1,5 +1,7 @@
 package io.kubegraft.run;
 
+import static java.util.Map.entry;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,12 +32,39 @@ public record PastTimes(Map<String, Duration> byKind, int runs) {
   /// Takes longer than a worker's join, and has the same kind.
   private static final String JOIN_CONTROL_PLANE = "join as control plane";
 
+  private static final Map<String, Integer> SECONDS_IN_THE_LAB =
+      Map.ofEntries(
+          entry("release", 12),
+          entry("programs", 10),
+          entry("images", 10),
+          entry("snapshot", 1),
+          entry("etcd-v2-off", 18),
+          entry("new-etcd", 18),
+          entry("control-plane", 40),
+          entry("new-coredns", 10),
+          entry("cordon", 1),
+          entry("drain", 7),
+          entry("new-runc", 1),
+          entry("new-containerd", 3),
+          entry("new-kubelet", 12),
+          entry("uncordon", 2),
+          entry("check", 0));
+
   public PastTimes {
     byKind = Map.copyOf(byKind);
   }
 
   public static PastTimes none() {
     return new PastTimes(Map.of(), 0);
+  }
+
+  /// The same, with the lab's times for steps of an upgrade that no run here has done: for most
+  /// clusters this machine sees the first one.
+  public PastTimes orOfTheLab() {
+    Map<String, Duration> all = new HashMap<>();
+    SECONDS_IN_THE_LAB.forEach((kind, seconds) -> all.put(kind, Duration.ofSeconds(seconds)));
+    all.putAll(byKind);
+    return new PastTimes(all, runs);
   }
 
   /// @param root where runs are kept

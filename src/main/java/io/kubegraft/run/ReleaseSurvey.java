@@ -9,9 +9,12 @@ import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.release.Architecture;
+import io.kubegraft.release.Companion;
+import io.kubegraft.release.Minor;
 import io.kubegraft.release.RefusedSetting;
 import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
+import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Trials;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -40,7 +43,7 @@ record ReleaseSurvey(
   private static final Pattern HOSTS_OWN =
       Pattern.compile("--(node-ip|hostname-override|provider-id|node-labels)=.*");
 
-  Verdicts verdicts(WantedVersion to, List<Release> releases) {
+  Verdicts verdicts(WantedVersion to, List<Release> releases, List<StoredCompanion> companions) {
     Set<Architecture> machines =
         state.nodes().stream()
             .flatMap(node -> Architecture.parse(node.architecture()).stream())
@@ -63,7 +66,8 @@ record ReleaseSurvey(
                     .toList())
             .stream()
             .map(Release.Stored::shown)
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    companions.stream().filter(it -> !trials.isWhole(it)).forEach(it -> damaged.add(it.shown()));
     Map<Version, Map<String, List<String>>> ofKubelets = new HashMap<>();
     List<Verdicts.OfComponent> ofComponents = new ArrayList<>();
     Set<String> unasked = new TreeSet<>();
@@ -81,7 +85,22 @@ record ReleaseSurvey(
         }
       }
     }
-    return new Verdicts(damaged, ofKubelets, ofComponents, List.copyOf(unasked));
+    return new Verdicts(
+        damaged, ofKubelets, ofComponents, List.copyOf(unasked), glibc(way, releases, companions));
+  }
+
+  /// All other programs are static.
+  private Map<String, Minor> glibc(
+      List<Version> way, List<Release> releases, List<StoredCompanion> companions) {
+    Map<String, Minor> needed = new HashMap<>();
+    releases.stream()
+        .filter(release -> way.contains(release.version()))
+        .map(release -> release.file(ReleaseFile.KUBELET))
+        .forEach(it -> trials.glibc(it).ifPresent(glibc -> needed.put(it.shown(), glibc)));
+    companions.stream()
+        .filter(it -> !way.isEmpty() && it.file().companion() == Companion.CONTAINERD)
+        .forEach(it -> trials.glibc(it).ifPresent(glibc -> needed.put(it.shown(), glibc)));
+    return needed;
   }
 
   private static List<Version> versions(Stream<String> written) {
@@ -135,6 +154,10 @@ record ReleaseSurvey(
   private static List<String> arguments(KubeletSetup setup) {
     List<String> arguments = new ArrayList<>(setup.arguments());
     arguments.removeIf(HOSTS_OWN.asMatchPredicate());
+    if (!setup.pauseFlagIn().isEmpty()) {
+      // A step takes it out in time.
+      arguments.removeIf(argument -> argument.startsWith("--pod-infra-container-image"));
+    }
     if (!setup.gates().isEmpty()) {
       arguments.add(
           setup.gates().entrySet().stream()

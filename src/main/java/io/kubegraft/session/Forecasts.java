@@ -2,6 +2,7 @@ package io.kubegraft.session;
 
 import io.kubegraft.cluster.AnsweringServers;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.run.Forecast;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.RunFolder;
@@ -28,7 +29,13 @@ public final class Forecasts {
   public static Optional<Expected> expected(Plan plan, PastTimes past) {
     return new Forecast(plan, past)
         .left(Instant.EPOCH)
-        .map(time -> new Expected(time, past.runs()));
+        .map(time -> new Expected(time, past.runs()))
+        .or(() ->
+            UpgradeWay.of(plan).versions().isEmpty()
+                ? Optional.empty()
+                : new Forecast(plan, past.orOfTheLab())
+                    .left(Instant.EPOCH)
+                    .map(time -> new Expected(time, 0)));
   }
 
   /// What a view of this run can ask.

@@ -23,6 +23,7 @@ import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.upgrade.Lacking;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.release.Trials;
@@ -32,10 +33,12 @@ import io.kubegraft.run.EndpointSurvey;
 import io.kubegraft.run.Survey;
 import io.kubegraft.run.UpgradeSurvey;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// One inventory and the live cluster that it speaks of, connected.
@@ -288,11 +291,29 @@ public final class Session implements AutoCloseable {
   }
 
   /// The plan by which the cluster gets another version of Kubernetes.
-  public Planned upgrading(UpgradeRequest wanted, Trials trials) {
-    UpgradeFindings found = UpgradeSurvey.look(fleet, cluster, spec, wanted, trials, forks);
-    return new Planned(
-        Upgrade.plan(spec, found, wanted),
-        new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
+  ///
+  /// @param supply puts what the way needs into the folder of releases
+  public Planned upgrading(
+      UpgradeRequest wanted, Trials trials, Optional<Consumer<Lacking>> supply) {
+    UpgradeSurvey survey =
+        UpgradeSurvey.look(
+            fleet,
+            cluster,
+            spec,
+            forks,
+            () ->
+                System.err.println("Note: waiting up to 90 s for what the last run has restarted"));
+    // Which companions are needed is known only with the releases of Kubernetes.
+    Set<Lacking> supplied = new HashSet<>();
+    while (true) {
+      UpgradeFindings found = survey.with(wanted, trials);
+      Upgrade.Outcome outcome = Upgrade.plan(spec, found, wanted);
+      if (supply.isEmpty() || outcome.lacking().filter(supplied::add).isEmpty()) {
+        return new Planned(
+            outcome.plan(), new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
+      }
+      supply.get().accept(outcome.lacking().orElseThrow());
+    }
   }
 
   private Plan added(ClusterSpec wanted, ClusterState state, Scope.Accepted accepted) {

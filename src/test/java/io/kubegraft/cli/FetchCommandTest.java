@@ -64,6 +64,48 @@ class FetchCommandTest {
     assertThat(folder.resolve("v1.37.2/linux-amd64/SHA256SUMS")).exists();
   }
 
+  private Cli withCompanions(String... more) {
+    List<String> words =
+        new ArrayList<>(List.of("1.37", "--github", server.url(), "--registry", server.url()));
+    words.addAll(List.of(more));
+    return fetch(words.toArray(String[]::new));
+  }
+
+  @Test
+  void whatGoesWithAReleaseComesWithItAndWhatIsMissingIsNamed() {
+    server.publishCompanions("amd64");
+    server.publishImage("etcd", "3.5.35-0");
+    server.publishImage("etcd", "3.6.16-0");
+
+    Cli without = withCompanions();
+    server.publishImage("coredns", "v1.14.6");
+    Cli with = withCompanions();
+
+    assertThat(without.exit()).isEqualTo(ExitCode.PARTIAL);
+    assertThat(without.out())
+        .contains(
+            "containerd v2.3.8 for amd64 is new", "CoreDNS v1.14.6 (image) for amd64 is missing");
+    assertThat(without.complaint()).contains("/v2/coredns/manifests/v1.14.6: HTTP status 404");
+    assertThat(with.exit()).as(with.err()).isEqualTo(ExitCode.OK);
+    assertThat(with.out()).contains("etcd v3.6.16 for amd64 was there");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--keep=calico, --keep does not know `calico`",
+    "--with=etcd, patch releases of 3.5 and 3.6",
+    "--with=containerd=1.7.30, patch releases of 2.2 and 2.3",
+    "--with=etcd=3.5.21, no safe way to 3.6 from an etcd older than 3.5.32",
+    "--keep=etcd --with=etcd=3.6.10, etcd is named twice"
+  })
+  void aWrongChoiceOfCompanionsIsRefusedBeforeAnythingIsAsked(String options, String said) {
+    Cli ran = withCompanions(options.split(" "));
+
+    assertThat(ran.exit()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(ran.complaint()).contains(said);
+    assertThat(server.requests()).isEmpty();
+  }
+
   @Test
   void theSecondTimeNothingIsDownloadedAndItSaysSo() {
     fetch("1.37");
@@ -101,7 +143,9 @@ class FetchCommandTest {
     assertThat(ran.complaint())
         .contains(
             server.url() + KUBELET + ": HTTP status 404",
-            "kubegraft fetch 1.36 1.37 --into " + folder + " # takes it from https://dl.k8s.io");
+            "kubegraft fetch 1.36 1.37 --into "
+                + folder
+                + " --keep all # takes it from the official sites");
   }
 
   @Test
@@ -245,6 +289,7 @@ class FetchCommandTest {
             "1.37",
             "--into",
             folder.toString(),
+            "--keep=all",
             "--from",
             server.url())) {
       await().until(() -> Files.exists(begun) && Files.size(begun) == half);
@@ -276,6 +321,9 @@ class FetchCommandTest {
   private Cli run(Map<String, String> environment, String from, String... words) {
     List<String> arguments = new ArrayList<>(List.of(words));
     arguments.addAll(List.of("--into", folder.toString(), "--from", from));
+    if (!arguments.contains("--github")) {
+      arguments.add("--keep=all");
+    }
     CommandLine command =
         new CommandLine(new FetchCommand(environment, PATIENCE))
             .setExecutionExceptionHandler(new Problems());

@@ -46,7 +46,7 @@ class PlanOfTheStoryTest {
     Golden.check(
         "plan-upgrade",
         PlanText.render(
-            new UpgradeWorld("v1.34.2").has("v1.35.4", "v1.36.3").plan("1.36"),
+            new UpgradeWorld("v1.34.2").withOldCompanions().has("v1.35.4", "v1.36.3").plan("1.36"),
             Look.plain(),
             Optional.empty()));
   }

@@ -66,4 +66,11 @@ public record PlannedStory(ClusterSpec spec, ClusterState state, Plan plan) {
     }
     return new PlannedStory(spec, state, plan);
   }
+
+  /// Three control planes and three workers, from v1.35.4 to v1.36.3.
+  public static PlannedStory upgrade() {
+    UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3");
+    Plan plan = world.plan("1.36");
+    return new PlannedStory(world.spec, world.cluster.state(), plan);
+  }
 }

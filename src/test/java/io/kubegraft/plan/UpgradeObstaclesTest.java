@@ -7,7 +7,6 @@ import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.RefusedSetting;
@@ -105,9 +104,7 @@ class UpgradeObstaclesTest {
     world.deprecated.add(new ApiUse.DeprecatedApi(API, "servicecidrs", "1.37"));
     world.damaged.add("releases/v1.37.2/linux-amd64/kubeadm");
     world.refused.put(LAST, Map.of("w-1", List.of("unknown flag: --old")));
-    world.setups.put(
-        "w-1",
-        new KubeletSetup("kubelet", Optional.empty(), List.of(), Map.of(), 1, false, 10_000_000));
+    world.setup("w-1").cgroup = 1;
 
     Plan plan = world.plan("1.37");
 

@@ -6,8 +6,8 @@ import static io.kubegraft.plan.UpgradeWorld.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -15,7 +15,10 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Problem;
+import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.text.Look;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +107,7 @@ class UpgradeTest {
     assertThat(before(plan, "cordon/w-2")).contains("uncordon/w-1");
     assertThat(before(plan, "cordon/w-3")).contains("uncordon/w-1").doesNotContain("cordon/w-2");
     assertThat(before(plan, "cordon/cp-3")).contains("uncordon/cp-2");
+    assertThat(PlanText.render(plan, Look.plain(), Optional.empty())).contains("workers in waves");
   }
 
   @Test
@@ -130,6 +134,14 @@ class UpgradeTest {
 
     world.limit = Optional.of(Set.of("w-2"));
     assertThat(ids(world.plan("1.36"), UpgradeAction.Kubelet.class)).containsExactly("w-2");
+  }
+
+  @Test
+  void whoIsOutsideTheLimitIsNoFailureWhateverKeepsItBack() {
+    world.limit = Optional.of(Set.copyOf(UpgradeWorld.CONTROL_PLANES));
+    world.setup("w-1").cgroup = 1;
+
+    assertThat(world.plan("1.36").leftOut()).isEmpty();
   }
 
   @Test
@@ -176,7 +188,7 @@ class UpgradeTest {
     Random random = new Random(seed);
     int first = 30 + random.nextInt(6);
     int last = Math.max(31, first + random.nextInt(8));
-    UpgradeWorld upgraded = new UpgradeWorld("v1." + first + ".1");
+    UpgradeWorld upgraded = new UpgradeWorld("v1." + first + ".1").withOldCompanions();
     for (int minor = first; minor <= Math.max(32, last); minor++) {
       upgraded.has("v1." + minor + ".3");
     }
@@ -190,6 +202,13 @@ class UpgradeTest {
         assertThat(upgraded.kubelets.values()).allMatch(target::equals);
         assertThat(upgraded.kubeProxy).contains(target);
         assertThat(upgraded.cordoned).isEmpty();
+        if (last > first) {
+          assertThat(upgraded.etcd.values()).containsOnly(last < 35 ? "3.5.35" : "3.6.16");
+          assertThat(upgraded.setup("w-3").containerd.version())
+              .isEqualTo(last < 36 ? "1.7.23" : "2.3.8");
+          assertThat(upgraded.dns.orElseThrow().images().getFirst())
+              .endsWith(last < 36 ? "v1.12.4" : "v1.14.6");
+        }
         return;
       }
       done.clear();
@@ -237,7 +256,7 @@ class UpgradeTest {
   void aNewerKubeletThatRefusesTheSettingsOfAHostIsToldBeforeAnythingIsCopied() {
     world.refused.put(
         Version.parse("v1.36.3").orElseThrow(),
-        Map.of("w-2", List.of("unknown flag: --pod-infra-container-image")));
+        Map.of("w-2", List.of("unknown flag: --register-schedulable")));
 
     Plan plan = world.plan("1.36");
 
@@ -245,15 +264,16 @@ class UpgradeTest {
         .singleElement()
         .satisfies(left -> {
           assertThat(left.host()).isEqualTo("w-2");
-          assertThat(left.what()).contains("--pod-infra-container-image", "v1.36.3");
+          assertThat(left.what()).contains("--register-schedulable", "v1.36.3");
         });
     assertThat(ids(plan, UpgradeAction.Kubelet.class)).hasSize(5).doesNotContain("w-2");
   }
 
   @Test
   void onCgroupVersion1AKubeletStaysBehindUnlessItIsToldToRunThere() {
-    setup("w-1", Optional.empty(), 1, false, 10_000_000);
-    setup("w-2", Optional.empty(), 1, true, 10_000_000);
+    world.setup("w-1").cgroup = 1;
+    world.setup("w-2").cgroup = 1;
+    world.setup("w-2").acceptsCgroup1 = true;
 
     assertThat(world.plan("1.36").leftOut())
         .singleElement()
@@ -266,17 +286,65 @@ class UpgradeTest {
   }
 
   @Test
-  void programsOfPackagesAreNotReplaced() {
-    setup("w-1", Optional.of("kubelet"), 2, false, 10_000_000);
+  void kubeadmWouldTakeFromAControlPlanesKubeletWhatLetsItRunOnCgroupVersion1() {
+    UpgradeWorld.Setup setup = world.setup("cp-2");
+    setup.config = "/var/lib/kubelet/config.yaml";
+    setup.cgroup = 1;
+    setup.acceptsCgroup1 = true;
+
+    assertRefused(world.plan("1.36"), "ConfigMap kubelet-config, which does not say so");
+    world.sharedAcceptsCgroup1 = true;
+    assertThat(world.plan("1.36").refusals()).isEmpty();
+  }
+
+  @Test
+  void aKubeletOfAPackageIsReplacedAndThePlanSaysWhatThatMeans() {
+    world.setup("w-1").owner = Optional.of("kubelet");
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(ids(plan, UpgradeAction.Kubelet.class)).contains("w-1");
+    assertThat(plan.notes())
+        .anySatisfy(
+            note -> assertThat(note.text()).startsWith("the kubelet on w-1 is from a package"));
+  }
+
+  @Test
+  void aKubeletThatTheHostCouldNotLoadStaysBehind() {
+    world.setup("w-1").glibc = "2.28";
+    world.glibc.put("releases/v1.36.3/linux-amd64/kubelet", new Minor(2, 34));
 
     assertThat(world.plan("1.36").leftOut())
         .singleElement()
-        .satisfies(left -> assertThat(left.what()).contains("the package kubelet"));
+        .satisfies(
+            left -> assertThat(left.what()).contains("needs glibc 2.34, and the host has 2.28"));
+  }
+
+  @Test
+  void thePauseFlagGoesWithTheFirstKubeletThatDoesNotKnowIt() {
+    UpgradeWorld old = new UpgradeWorld("v1.31.1").has("v1.32.1", "v1.33.1", "v1.34.1", "v1.35.1");
+    old.setup("w-1").pauseFlagIn = List.of("/var/lib/kubelet/kubeadm-flags.env");
+
+    Plan plan = old.plan("1.35");
+
+    assertThat(Plans.action(plan, "new-kubelet/w-1").inWords()).startsWith("restart the kubelet");
+    assertThat(Plans.action(plan, "new-kubelet/w-1/2").inWords())
+        .startsWith("take --pod-infra-container-image out of /var/lib/kubelet/kubeadm-flags.env");
+  }
+
+  @Test
+  void objectsThatOnlyAnAlphaApiServesAreNamedBeforeAnotherMinorVersion() {
+    world.alpha.add(new Surroundings.StoredAlpha("scheduling.k8s.io/v1alpha2", "podgroups"));
+
+    assertRefused(world.plan("1.36"), "podgroups of the alpha API scheduling.k8s.io/v1alpha2");
+    assertThat(world.has("v1.35.9").plan("1.35").refusals()).isEmpty();
+    world.acceptedApis.add("scheduling.k8s.io/v1alpha2");
+    assertThat(world.plan("1.36").refusals()).isEmpty();
   }
 
   @Test
   void aFullDiskIsToldBefore() {
-    setup("w-1", Optional.empty(), 2, false, 100_000);
+    world.setup("w-1").freeKib = 100_000;
 
     assertThat(world.plan("1.36").leftOut())
         .singleElement()
@@ -286,23 +354,16 @@ class UpgradeTest {
   /// etcd may be on the same disk.
   @Test
   void nothingIsSentToAControlPlaneWhoseDiskIsFull() {
-    setup("cp-3", Optional.empty(), 2, false, 100_000);
+    world.setup("cp-3").freeKib = 100_000;
 
     assertRefused(world.plan("1.36"), "less than 1024 MB are free in /var/lib on cp-3");
   }
 
-  private void setup(
-      String host, Optional<String> owner, int cgroup, boolean accepted, long freeKib) {
-    world.setups.put(
-        host,
-        new KubeletSetup(
-            "/usr/local/bin/kubelet",
-            owner,
-            List.of("--config=/etc/kubernetes/kubelet-config.yaml"),
-            Map.of(),
-            cgroup,
-            accepted,
-            freeKib));
+  @Test
+  void aKubeletThatDeletesImagesForWantOfRoomIsSentNone() {
+    world.setup("cp-3").taints = List.of("node.kubernetes.io/disk-pressure:NoSchedule");
+
+    assertRefused(world.plan("1.36"), "the kubelet on cp-3 finds too little free disk space");
   }
 
   @Test
@@ -367,22 +428,6 @@ class UpgradeTest {
     assertRefused(world.plan("1.36"), "while w-1 is away, the other nodes have no room for");
     world.pending = true;
     assertThat(world.plan("1.36").refusals()).isEmpty();
-  }
-
-  @Test
-  void anEtcdThatIsTooOldForTheNewVersionIsNamedBefore() {
-    world.cluster.members.clear();
-    world.cluster.etcdVersion = "3.5.16";
-    world.cluster.member("etcd1", 21);
-
-    assertRefused(world.plan("1.36"), "needs etcd 3.5.24 or newer, and these members are older");
-  }
-
-  @Test
-  void etcdInPodsIsNotUpgradedYet() {
-    world.cluster.endpoints = List.of();
-
-    assertRefused(world.plan("1.36"), "etcd runs as a service");
   }
 
   @Test

@@ -2,13 +2,17 @@ package io.kubegraft.plan;
 
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.Installed;
 import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Resources;
 import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -18,12 +22,17 @@ import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.release.Architecture;
+import io.kubegraft.release.CompanionFolder;
+import io.kubegraft.release.Companions;
+import io.kubegraft.release.Minor;
 import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Sha256;
+import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,11 +43,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A cluster of three control planes and three workers that is upgraded, and what the steps do to
 /// it. What must never be is checked at each.
 final class UpgradeWorld {
   static final List<String> CONTROL_PLANES = List.of("cp-1", "cp-2", "cp-3");
+  static final String OLD_DNS = "registry.k8s.io/coredns/coredns:v1.11.3";
   static final List<String> WORKERS = List.of("w-1", "w-2", "w-3");
 
   final Clusters cluster = new Clusters();
@@ -46,7 +58,21 @@ final class UpgradeWorld {
   final Map<String, String> kubelets = new TreeMap<>();
   final Set<String> cordoned = new TreeSet<>();
   final Set<String> marked = new TreeSet<>();
-  final Map<String, KubeletSetup> setups = new HashMap<>();
+  final Map<String, MemberSetup> members = new HashMap<>();
+
+  /// By host, the version of its member.
+  final Map<String, String> etcd = new TreeMap<>();
+
+  final List<StoredCompanion> companions = new ArrayList<>();
+  final Map<String, Minor> glibc = new HashMap<>();
+  final List<Surroundings.StoredAlpha> alpha = new ArrayList<>();
+  final List<String> drivers = new ArrayList<>();
+  Companions wanted = Companions.USUAL;
+  Optional<Surroundings.Dns> dns = Optional.empty();
+  Optional<LocalDate> caEnds = Optional.empty();
+  boolean sharedAcceptsCgroup1;
+  String kernel = "6.1.0-28-amd64";
+  private final Map<String, Setup> setups = new HashMap<>();
   final Map<String, Problem> silent = new HashMap<>();
   final Map<Version, Map<String, List<String>>> refused = new HashMap<>();
   final Map<String, ControlPlaneModel> models = new HashMap<>();
@@ -72,7 +98,7 @@ final class UpgradeWorld {
 
   Optional<String> check = Optional.empty();
   String architecture = "amd64";
-  private final ClusterSpec spec;
+  final ClusterSpec spec;
 
   UpgradeWorld(String version) {
     this(version, WORKERS.size());
@@ -85,11 +111,12 @@ final class UpgradeWorld {
     cluster.servers.clear();
     cluster.members.clear();
     cluster.coordinator = "cp-1";
-    cluster.etcdVersion = "3.5.35";
     int last = 21;
     for (String name : CONTROL_PLANES) {
       planes.append(name).append(" ip=10.200.70.").append(last).append('\n');
       cluster.member("etcd-" + name, last);
+      etcd.put(name, "3.6.16");
+      members.put(name, new MemberSetup("amd64", Optional.empty(), 10_000_000, false));
       cluster.server(name, last++, cluster.endpoints);
       servers.put(name, version);
       kubelets.put(name, version);
@@ -99,23 +126,66 @@ final class UpgradeWorld {
       workers.append(name).append('\n');
       kubelets.put(name, version);
     }
-    kubelets.keySet().forEach(this::usual);
+    kubelets.keySet().forEach(host -> setups.put(host, new Setup()));
     config = version;
     kubeProxy = Optional.of(version);
     spec = Specs.of(planes + "[etcd:children]\nkube_control_plane\n" + workers);
   }
 
-  private void usual(String host) {
-    setups.put(
-        host,
-        new KubeletSetup(
-            "/usr/local/bin/kubelet",
-            Optional.empty(),
-            List.of("--config=/etc/kubernetes/kubelet-config.yaml"),
-            Map.of(),
-            2,
-            false,
-            10_000_000));
+  /// What a host says of its kubelet.
+  static final class Setup {
+    Optional<String> owner = Optional.empty();
+    String config = "/etc/kubernetes/kubelet-config.yaml";
+    int cgroup = 2;
+    boolean acceptsCgroup1;
+    long freeKib = 10_000_000;
+    List<String> taints = List.of();
+    String glibc = "2.36";
+    List<String> pauseFlagIn = List.of();
+    Installed containerd = new Installed("2.3.8", Optional.empty());
+    Installed runc = new Installed("1.4.3", Optional.empty());
+
+    private KubeletSetup read() {
+      return new KubeletSetup(
+          "/usr/local/bin/kubelet",
+          owner,
+          List.of("--config=" + config),
+          Map.of(),
+          cgroup,
+          acceptsCgroup1,
+          freeKib,
+          glibc,
+          pauseFlagIn,
+          Optional.of(containerd),
+          Optional.of(runc));
+    }
+  }
+
+  Setup setup(String host) {
+    return Objects.requireNonNull(setups.get(host));
+  }
+
+  /// As Kubespray v2.26 has them; the new ones are in the folder.
+  UpgradeWorld withOldCompanions() {
+    etcd.replaceAll((_, _) -> "3.5.16");
+    members.replaceAll((_, _) -> new MemberSetup("amd64", Optional.empty(), 10_000_000, true));
+    for (Setup setup : setups.values()) {
+      setup.containerd = new Installed("1.7.23", Optional.empty());
+      setup.runc = new Installed("1.1.14", Optional.empty());
+    }
+    dns = Optional.of(new Surroundings.Dns(List.of(OLD_DNS), Optional.empty()));
+    Stream.of(new Minor(1, 35), new Minor(1, 36))
+        .flatMap(kubernetes -> Companions.USUAL.files(kubernetes).stream())
+        .distinct()
+        .forEach(file ->
+            companions.add(
+                new StoredCompanion(
+                    file,
+                    Architecture.AMD64,
+                    Path.of("releases", CompanionFolder.place(file, Architecture.AMD64)),
+                    Sha256.parse("cd".repeat(32)).orElseThrow(),
+                    1_000_000)));
+    return this;
   }
 
   UpgradeWorld has(String... versions) {
@@ -139,6 +209,12 @@ final class UpgradeWorld {
 
   Plan plan(String to) {
     int last = 21;
+    cluster.members.clear();
+    for (Map.Entry<String, String> member : etcd.entrySet()) {
+      cluster.etcdVersion = member.getValue();
+      cluster.member("etcd-" + member.getKey(), last++);
+    }
+    last = 21;
     for (String name : kubelets.keySet()) {
       Map<String, String> labels = new HashMap<>();
       if (servers.containsKey(name)) {
@@ -158,12 +234,12 @@ final class UpgradeWorld {
               before.map(Node::ready).orElse(io.kubegraft.cluster.Health.healthy()),
               cordoned.contains(name),
               labels,
-              List.of(),
+              setup(name).taints,
               Objects.requireNonNull(kubelets.get(name)),
-              "containerd://2.2.9",
+              "containerd://" + setup(name).containerd.version(),
               architecture,
               "debian 12",
-              "6.1.0-28-amd64",
+              kernel,
               "machine-" + name,
               "uuid-" + name,
               Instant.EPOCH));
@@ -175,27 +251,33 @@ final class UpgradeWorld {
     Map<String, Resources> room = new HashMap<>();
     kubelets.keySet().forEach(name -> room.put(name, new Resources(4_000, 8L << 30, 110)));
     return Upgrade.plan(
-        spec,
-        new UpgradeFindings(
-            cluster.state(),
-            new RunningVersions(running, kubeProxy, "registry.k8s.io"),
-            new Occupancy(pods, room, budgets),
-            setups,
-            models,
-            silent,
-            new Verdicts(damaged, refused, components, unasked),
-            new ApiUse(deprecated, unread, webhooks),
-            releases),
-        new UpgradeRequest(
-            WantedVersion.parse(to).orElseThrow(),
-            "releases",
-            limit,
-            atOnce,
-            check,
-            eviction,
-            pending,
-            Set.of(),
-            acceptedApis));
+            spec,
+            new UpgradeFindings(
+                cluster.state(),
+                new RunningVersions(running, kubeProxy, "registry.k8s.io", "registry.k8s.io"),
+                new Occupancy(pods, room, budgets),
+                setups.entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().read())),
+                models,
+                members,
+                silent,
+                new Verdicts(damaged, refused, components, unasked, glibc),
+                new ApiUse(deprecated, unread, webhooks),
+                new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, caEnds),
+                releases,
+                companions),
+            new UpgradeRequest(
+                WantedVersion.parse(to).orElseThrow(),
+                "releases",
+                wanted,
+                limit,
+                atOnce,
+                check,
+                eviction,
+                pending,
+                Set.of(),
+                acceptedApis))
+        .plan();
   }
 
   /// Does a step, and says what it must never do.
@@ -221,6 +303,28 @@ final class UpgradeWorld {
           return Optional.of(host + " goes ahead of kubeadm-config");
         }
       }
+      case CompanionAction.Member member -> {
+        if (member.to().startsWith("v3.6") && etcd.containsValue("3.5.16")) {
+          return Optional.of(host + " gets etcd 3.6 beside " + etcd);
+        }
+        if (member.to().startsWith("v3.6")
+            && members.values().stream().anyMatch(MemberSetup::servesV2)) {
+          return Optional.of(host + " gets etcd 3.6 while the old API is served");
+        }
+        etcd.put(host, member.to().substring(1));
+      }
+      case UpgradeAction.EndV2 _ ->
+          members.put(host, new MemberSetup("amd64", Optional.empty(), 10_000_000, false));
+      case CompanionAction.Containerd runtime -> {
+        if (!cordoned.contains(host)) {
+          return Optional.of("containerd is restarted under the pods of " + host);
+        }
+        setup(host).containerd = new Installed(runtime.to().substring(1), Optional.empty());
+      }
+      case CompanionAction.Runc runc ->
+          setup(host).runc = new Installed(runc.to().substring(1), Optional.empty());
+      case CompanionAction.Dns image ->
+          dns = Optional.of(new Surroundings.Dns(List.of(image.source()), Optional.empty()));
       case UpgradeAction.Cordon _ -> {
         marked.add(host);
         cordoned.add(host);

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class ReleaseServer implements AutoCloseable {
   private final Map<String, HttpHandler> faults = new ConcurrentHashMap<>();
   private final Map<String, Long> sizes = new ConcurrentHashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
+
+  /// By the paths that it guards.
+  private final Map<String, String> tokens = new ConcurrentHashMap<>();
 
   private final String scheme;
 
@@ -72,6 +76,59 @@ public final class ReleaseServer implements AutoCloseable {
       files.put(path, content);
       text(path + ".sha256", sha256(content));
     }
+  }
+
+  /// Publishes the programs that go with the newest Kubernetes, as GitHub has them. Each file's
+  /// content is its path.
+  public void publishCompanions(String architecture) {
+    for (String version : List.of("3.5.35", "3.6.16")) {
+      String file = "etcd-v%s-linux-%s.tar.gz".formatted(version, architecture);
+      listed("etcd-io/etcd", version, file, "SHA256SUMS");
+    }
+    for (String version : List.of("2.2.9", "2.3.8")) {
+      String file = "containerd-%s-linux-%s.tar.gz".formatted(version, architecture);
+      listed("containerd/containerd", version, file, file + ".sha256sum");
+    }
+    listed("opencontainers/runc", "1.4.3", "runc." + architecture, "runc.sha256sum");
+  }
+
+  private void listed(String project, String version, String file, String list) {
+    String release = "/" + project + "/releases/download/v" + version + "/";
+    text(release + file, release + file);
+    text(
+        release + list,
+        "-----BEGIN PGP SIGNED MESSAGE-----\n\n%s  another\n%s  %s\n"
+            .formatted(
+                "ab".repeat(32), sha256((release + file).getBytes(StandardCharsets.UTF_8)), file));
+  }
+
+  /// Publishes an image for both kinds of machines, as a registry has it.
+  public void publishImage(String repository, String tag) {
+    String root = "/v2/" + repository;
+    List<String> manifests = new ArrayList<>();
+    for (String machine : List.of("amd64", "arm64")) {
+      String manifest =
+          "{\"schemaVersion\": 2, \"config\": {%s}, \"layers\": [{%s}]}"
+              .formatted(
+                  part(root + "/blobs/", "config of " + machine),
+                  part(root + "/blobs/", "layer of " + machine));
+      manifests.add(
+          "{%s, \"platform\": {\"os\": \"linux\", \"architecture\": \"%s\"}}"
+              .formatted(part(root + "/manifests/", manifest), machine));
+    }
+    text(root + "/manifests/" + tag, "{\"schemaVersion\": 2, \"manifests\": " + manifests + "}");
+  }
+
+  private String part(String folder, String content) {
+    String digest = "sha256:" + sha256(content.getBytes(StandardCharsets.UTF_8));
+    text(folder + digest, content);
+    return "\"digest\": \"%s\", \"size\": %d".formatted(digest, content.length());
+  }
+
+  /// What lies under this path is given only to who has fetched this token.
+  public void wantsToken(String path, String token) {
+    tokens.put(path, token);
+    text("/token", "{\"token\": \"" + token + "\"}");
   }
 
   public static String path(String version, String architecture, String file) {
@@ -158,6 +215,18 @@ public final class ReleaseServer implements AutoCloseable {
     String from = range == null ? "" : range.replaceAll("\\D", "");
     boolean body = !exchange.getRequestMethod().equals("HEAD");
     requests.add((exchange.getRequestMethod() + " " + path + " " + from).strip());
+    String shown = exchange.getRequestHeaders().getFirst("Authorization");
+    if (tokens.entrySet().stream()
+        .anyMatch(
+            it -> path.startsWith(it.getKey()) && !("Bearer " + it.getValue()).equals(shown))) {
+      try (exchange) {
+        exchange
+            .getResponseHeaders()
+            .set("WWW-Authenticate", "Bearer realm=\"" + url() + "/token\",service=\"images\"");
+        exchange.sendResponseHeaders(401, -1);
+      }
+      return;
+    }
     HttpHandler fault = body ? faults.remove(path) : null;
     if (fault != null) {
       fault.handle(exchange);

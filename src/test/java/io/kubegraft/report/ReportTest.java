@@ -3,6 +3,7 @@ package io.kubegraft.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.diagram.Diagram;
+import io.kubegraft.diagram.Machine;
 import io.kubegraft.diagram.State;
 import io.kubegraft.plan.PlannedStory;
 import io.kubegraft.problem.Code;
@@ -48,6 +49,23 @@ class ReportTest {
 
   private static String page(Path folder) {
     return Report.render(RunReader.read(folder), ZoneOffset.UTC);
+  }
+
+  @Test
+  void thePictureOfAnUpgradeHasTheVersionThatEachNodeHasReached() throws IOException {
+    KeptRun run =
+        RunReader.read(
+            Played.of(PlannedStory.upgrade()).failing("new-kubelet/w-2", JOIN_FAILED).in(root));
+    RunContext setting = run.setting().orElseThrow();
+
+    Diagram after = Pictures.after(run, setting.before(), setting.planned());
+
+    assertThat(setting.planned().machines()).allMatch(it -> it.version().equals("v1.36.3"));
+    assertThat(after.version()).isEqualTo("v1.36.3");
+    assertThat(after.machines())
+        .filteredOn(it -> it.version().equals("v1.35.4"))
+        .map(Machine::host)
+        .containsExactly("w-2", "w-3");
   }
 
   @Test

@@ -38,7 +38,11 @@ class TurnsTest {
               "",
               List.of(cordon));
       Step kubelet =
-          steps.add(host, new UpgradeAction.Kubelet(host, VERSION, List.of()), "", List.of(drain));
+          steps.add(
+              host,
+              new UpgradeAction.Kubelet(host, VERSION, List.of(), List.of()),
+              "",
+              List.of(drain));
       last =
           List.of(
               steps.add(
@@ -50,7 +54,10 @@ class TurnsTest {
     }
     Step plane =
         steps.add(
-            "cp-1", new UpgradeAction.ControlPlane("cp-1", "v1.37.1", "kubeadm", true), "", all);
+            "cp-1",
+            new UpgradeAction.ControlPlane("cp-1", "v1.37.1", "kubeadm", true, false),
+            "",
+            all);
     all.add(plane);
     steps.add("w-2", new UpgradeAction.Cordon("w-2", "v1.37.1"), "", all);
     return new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>());

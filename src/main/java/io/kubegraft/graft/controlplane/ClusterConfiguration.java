@@ -117,16 +117,7 @@ final class ClusterConfiguration {
     }
     List<String> all = new ArrayList<>(sans());
     all.addAll(missing);
-    MappingNode server =
-        child(root, "apiServer")
-            .filter(MappingNode.class::isInstance)
-            .map(MappingNode.class::cast)
-            .orElseGet(() -> {
-              MappingNode empty = new MappingNode(Tag.MAP, new ArrayList<>(), FlowStyle.BLOCK);
-              put(root, "apiServer", empty);
-              return empty;
-            });
-    put(server, "certSANs", sequence(all));
+    put(mapping(root, "apiServer"), "certSANs", sequence(all));
   }
 
   /// Whether `apiServer.certSANs` has none of these.
@@ -163,6 +154,34 @@ final class ClusterConfiguration {
 
   void setVersion(String version) {
     put(root, "kubernetesVersion", scalar(version));
+  }
+
+  /// Sets `etcd.local.imageTag`.
+  void setEtcdTag(String tag) {
+    put(mapping(mapping(root, "etcd"), "local"), "imageTag", scalar(tag));
+  }
+
+  /// Sets `dns.imageTag` where there is one.
+  ///
+  /// @return whether there is one
+  boolean followDnsTag(String tag) {
+    boolean there = child(root, "dns").flatMap(dns -> child(dns, "imageTag")).isPresent();
+    if (there) {
+      put(mapping(root, "dns"), "imageTag", scalar(tag));
+    }
+    return there;
+  }
+
+  /// An empty one is added where there is none.
+  private static MappingNode mapping(MappingNode parent, String key) {
+    return child(parent, key)
+        .filter(MappingNode.class::isInstance)
+        .map(MappingNode.class::cast)
+        .orElseGet(() -> {
+          MappingNode empty = new MappingNode(Tag.MAP, new ArrayList<>(), FlowStyle.BLOCK);
+          put(parent, key, empty);
+          return empty;
+        });
   }
 
   /// For a phase of kubeadm that shall write elsewhere.

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Upgrades a control plane with the new release's own kubeadm.
 ///
@@ -31,7 +32,7 @@ import java.util.Set;
 /// 2. kubeadm changes one static pod after the other, and puts all of them back if one does not
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
 ///    registry can't have, and refuses what the plan has looked at. So is its CoreDNS, which would
-///    replace the cluster's own.
+///    replace the cluster's own, and its etcd, which has steps of its own.
 /// 3. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
 /// Broken off at any moment, it is done again as a whole: kubeadm skips what is as it should be.
@@ -93,6 +94,9 @@ public final class ControlPlaneUpgrade implements Work {
     List<ApiServer> servers = planes.apiServers();
     HealthGate gate = new HealthGate(planes, PATIENCE, progress);
     gate.pass(servers, "before " + host.name() + "'s control plane is upgraded");
+    if (action.stacked()) {
+      pinEtcd();
+    }
     progress.at("kubeadm upgrade");
     Runnable seeingOff = seeingOff();
     List<Thread> beside =
@@ -105,6 +109,18 @@ public final class ControlPlaneUpgrade implements Work {
     await(progress);
     gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
     return action.version();
+  }
+
+  /// The new kubeadm would give a control plane that joins another etcd than the others have.
+  private void pinEtcd() {
+    String tag =
+        host.must(
+                "sed -n 's/^[ -]*image: *[^ @]*:\\([^ @:/]*\\).*/\\1/p' /etc/kubernetes/manifests/etcd.yaml",
+                PATIENCE)
+            .strip();
+    if (tag.matches("[\\w.-]+")) {
+      change(configuration -> configuration.setEtcdTag(tag));
+    }
   }
 
   /// A kubelet starts a new static pod, and shows it in the API, when something happens to the old
@@ -174,10 +190,14 @@ public final class ControlPlaneUpgrade implements Work {
   }
 
   private void configure(String version) {
+    change(configuration -> configuration.setVersion(version));
+  }
+
+  private void change(Consumer<ClusterConfiguration> change) {
     api.configMaps()
         .changeClusterConfiguration(text -> {
           ClusterConfiguration configuration = ClusterConfiguration.of(text);
-          configuration.setVersion(version);
+          change.accept(configuration);
           return configuration.text();
         });
   }
@@ -193,7 +213,9 @@ public final class ControlPlaneUpgrade implements Work {
             # kubeadm upgrade
             PATH=/usr/local/bin:/opt/bin:$PATH
             cd %1$s || exit
-            options=--skip-phases=preflight,addon/coredns%4$s
+            options='--etcd-upgrade=false --skip-phases=preflight,addon/coredns%4$s'
+            # kubeadm renews these only with an etcd that it upgrades itself. etcd reads them anew by itself.
+            for name in %5$s; do ./%6$s certs renew "$name" 2>&1 || exit; done
             [ ! -d /etc/kubernetes/patches ] || options="$options --patches=/etc/kubernetes/patches"
             # Kubespray gives root a copy, whose certificate would end a year after the last but one upgrade.
             copied=
@@ -213,7 +235,9 @@ public final class ControlPlaneUpgrade implements Work {
                     command,
                     // Where it was removed, its ConfigMap may still be there, and kubeadm would
                     // bring it back.
-                    api.releases().read().kubeProxy().isEmpty() ? ",addon/kube-proxy" : ""),
+                    api.releases().read().kubeProxy().isEmpty() ? ",addon/kube-proxy" : "",
+                    action.stacked() ? "etcd-server etcd-peer etcd-healthcheck-client" : "",
+                    action.kubeadm()),
             LIMIT);
     LOG.log(System.Logger.Level.INFO, "{0}: {1}\n{2}", host.name(), command, output.stdout());
     if (!output.ok()) {

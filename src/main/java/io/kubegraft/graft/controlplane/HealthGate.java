@@ -9,14 +9,16 @@ import io.kubegraft.problem.Next;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Opens only while everything that a control-plane step relies on is healthy: every other API
 /// server's `/readyz` and all of etcd, read afresh. Unknown is not healthy.
 ///
 /// It waits a little: an API server that has just restarted, or an etcd that has just grown, needs
 /// a moment.
-final class HealthGate {
+public final class HealthGate {
   private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration AFTER_A_RESTART = Duration.ofMinutes(2);
 
   private final ControlPlanes planes;
   private final Duration limit;
@@ -27,6 +29,13 @@ final class HealthGate {
     this.planes = planes;
     this.limit = limit;
     this.progress = progress;
+  }
+
+  /// The gate of a step that needs all API servers, before it and after it.
+  public static Consumer<Progress> ofAll(ControlPlanes planes, String when) {
+    // Listed before: the one through which they are listed may be the one that is just starting.
+    List<ApiServer> all = planes.apiServers();
+    return progress -> new HealthGate(planes, AFTER_A_RESTART, progress).pass(all, when);
   }
 
   /// @param others the API servers that must be ready

@@ -99,7 +99,7 @@ public final class ReleaseSending implements Work {
       if (!Sha256.of(path).toString().equals(file.sha256())) {
         throw new StepException(
             Code.COPY_FAILED,
-            path + " has another checksum than SHA256SUMS beside it",
+            path + " has another checksum than when it was fetched",
             Next.words("delete it, and run kubegraft fetch again").thenApply());
       }
       try (InputStream in =
@@ -123,7 +123,8 @@ public final class ReleaseSending implements Work {
   /// Released images have the name of their registry, and their architecture in it.
   private void name(ReleasedFile file) {
     String wanted = file.image().orElseThrow();
-    String component = file.name().replaceFirst("\\.tar$", "");
+    int tag = wanted.lastIndexOf(':');
+    String component = wanted.substring(wanted.lastIndexOf('/') + 1, tag);
     host.must(
         """
         # give the image the name that the cluster knows
@@ -140,7 +141,7 @@ public final class ReleaseSending implements Work {
                     "/"
                         + component
                         + "(-[a-z0-9]+)?:"
-                        + action.version().replace(".", "\\.")
+                        + wanted.substring(tag + 1).replace(".", "\\.")
                         + "$")),
         TO_NAME);
   }

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.ReplacedPrograms;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -29,7 +30,6 @@ public final class KubeletUpgrade implements Work {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_CHANGE = Duration.ofMinutes(2);
   private static final Duration TO_READ = Duration.ofSeconds(30);
-  private static final String KEPT = "/var/lib/kubegraft/replaced";
 
   private final KubeApi api;
   private final Host host;
@@ -85,7 +85,12 @@ public final class KubeletUpgrade implements Work {
                 .thenApply());
     gate.accept(progress);
     progress.at("restarting the kubelet");
-    change(UpgradeAction.folder(action.version()), String.join(" ", action.programs()), KEPT);
+    change(
+        "new_programs %s %s\ndrop_pause_flag %s"
+            .formatted(
+                Shell.quote(UpgradeAction.folder(action.version())),
+                Shell.words(action.programs()),
+                Shell.words(action.pauseFlagIn())));
     try {
       await(action.version(), progress);
     } catch (StepException e) {
@@ -94,7 +99,7 @@ public final class KubeletUpgrade implements Work {
       }
       String log = log();
       progress.at("the new kubelet did not come up; the old one comes back");
-      change(KEPT, "kubelet", "");
+      change("restore \"$kubelet\"");
       throw new StepException(
           Code.UPGRADE,
           e.getMessage() + "\n" + again(before, progress) + "\nThe log of the new one:\n" + log,
@@ -113,11 +118,13 @@ public final class KubeletUpgrade implements Work {
     }
   }
 
-  private void change(String from, String programs, String keep) {
+  private void change(String how) {
     host.must(
-        "# change the kubelet's program\nfrom=%s programs=%s keep=%s\n"
-                .formatted(Shell.quote(from), Shell.quote(programs), Shell.quote(keep))
-            + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh"),
+        "# change the kubelet's program\n"
+            + ReplacedPrograms.functions()
+            + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh")
+            + how
+            + "\nsystemctl restart kubelet.service\n",
         TO_CHANGE);
   }
 

@@ -15,6 +15,7 @@ import io.kubegraft.cluster.DaemonSet;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.RunAtWork;
 import io.kubegraft.cluster.SigningRequest;
+import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.observe.call.ApiServerTrust;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.ClientTls;
@@ -241,6 +242,16 @@ public final class KubeApi implements AutoCloseable {
   /// Which releases of Kubernetes it runs.
   public Releases releases() {
     return new Releases(client, configMaps());
+  }
+
+  public CoreDns coreDns() {
+    return new CoreDns(client, once, writes, patches);
+  }
+
+  /// What else an upgrade concerns.
+  public Surroundings surroundings() {
+    return new SurroundingsReader(client, coreDns())
+        .read(ca.getNotAfter().toInstant(), time.instant());
   }
 
   /// What kubelets run of files on their own hosts.

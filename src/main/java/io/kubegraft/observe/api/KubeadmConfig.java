@@ -107,6 +107,13 @@ public final class KubeadmConfig {
     return string(map(document).get("imageRepository")).orElse("registry.k8s.io");
   }
 
+  /// The same for the etcd that it runs.
+  static String etcdRepository(String text) {
+    Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    return string(map(map(map(document).get("etcd")).get("local")).get("imageRepository"))
+        .orElseGet(() -> imageRepository(text));
+  }
+
   private static Map<?, ?> map(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }

@@ -40,13 +40,15 @@ public final class Releases {
                   .computeIfAbsent(FromApi.text(pod.getSpec().getNodeName()), _ -> new TreeSet<>())
                   .add(version));
     }
+    String configuration = configMaps.clusterConfiguration();
     return new RunningVersions(
         controlPlanes,
         Optional.ofNullable(
                 client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get())
             .flatMap(
                 set -> versions(set.getSpec().getTemplate().getSpec().getContainers()).findFirst()),
-        KubeadmConfig.imageRepository(configMaps.clusterConfiguration()));
+        KubeadmConfig.imageRepository(configuration),
+        KubeadmConfig.etcdRepository(configuration));
   }
 
   private static Stream<String> versions(List<Container> containers) {

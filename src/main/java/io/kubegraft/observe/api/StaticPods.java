@@ -50,6 +50,7 @@ public final class StaticPods {
   public void touchOlder(String node, String version, int turn) {
     with(client, "tier", "control-plane").stream()
         .filter(pod -> node.equals(pod.getSpec().getNodeName()))
+        .filter(pod -> !"etcd".equals(pod.getMetadata().getLabels().get("component")))
         .filter(pod ->
             pod.getSpec().getContainers().stream()
                 .noneMatch(each -> Releases.version(FromApi.text(each.getImage())).equals(version)))

@@ -55,9 +55,11 @@ public final class EtcdApi implements AutoCloseable {
 
   private static final String STATUS = "/v3/maintenance/status";
   private static final String METRICS = "/metrics";
+  private static final String VERSION = "/version";
+  private static final String V2_KEYS = "/v2/keys/";
 
   /// What changes nothing, however often it is asked.
-  private static final Set<String> READS = Set.of(LIST, STATUS, METRICS);
+  private static final Set<String> READS = Set.of(LIST, STATUS, METRICS, VERSION, V2_KEYS);
 
   /// Counted twice where a member first knew another as one that only sends it what it lacks.
   private static final Pattern ACTIVE_PEER =
@@ -283,6 +285,34 @@ public final class EtcdApi implements AutoCloseable {
         leader(judged),
         "/v3/maintenance/transfer-leadership",
         JSON.createObjectNode().put("targetID", decimal(toMemberId)).toString());
+  }
+
+  /// The version that all members have agreed on, such as `3.5.0`; empty if the leader doesn't say.
+  public Optional<String> clusterVersion(EtcdState judged) {
+    try {
+      String answer = exchange(leader(judged), VERSION, Optional.empty(), LIMIT);
+      return Optional.of(JSON.readTree(answer).path("etcdcluster").asText());
+    } catch (EtcdCallException | IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /// How many keys and folders version 2 of the API has at its top; empty if this member does not
+  /// serve that API.
+  ///
+  /// @throws EtcdCallException if it doesn't answer
+  public Optional<Integer> v2Keys(EtcdMember member) {
+    try {
+      String answer = exchange(door(member), V2_KEYS, Optional.empty(), LIMIT);
+      return Optional.of(JSON.readTree(answer).at("/node/nodes").size());
+    } catch (EtcdCallException e) {
+      if (e.refused()) {
+        return Optional.empty();
+      }
+      throw e;
+    } catch (IOException e) {
+      throw new EtcdCallException(door(member) + V2_KEYS + " does not answer in JSON", false);
+    }
   }
 
   /// How far a member is.

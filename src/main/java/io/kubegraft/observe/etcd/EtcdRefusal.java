@@ -33,7 +33,9 @@ final class EtcdRefusal {
     } catch (IOException e) {
       // Not etcd's own form: shown as it came.
     }
-    return new EtcdCallException(asked + words(asked, answer.statusCode(), body), false);
+    boolean withoutV2 =
+        answer.statusCode() == HttpURLConnection.HTTP_NOT_FOUND && asked.contains("/v2/");
+    return new EtcdCallException(asked + words(asked, answer.statusCode(), body), withoutV2);
   }
 
   private static String words(String asked, int status, String body) {

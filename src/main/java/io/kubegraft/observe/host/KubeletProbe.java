@@ -1,5 +1,6 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.Installed;
 import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
@@ -31,6 +32,7 @@ public final class KubeletProbe {
         host.must(
             "# read how the kubelet is started\n"
                 + Script.named("owners.sh")
+                + RuntimeKind.functions()
                 + Script.named("kubelet.sh"),
             LIMIT));
   }
@@ -38,11 +40,14 @@ public final class KubeletProbe {
   static KubeletSetup parse(String host, String output) {
     Map<String, String> single = new LinkedHashMap<>();
     List<String> arguments = new ArrayList<>();
+    List<String> pauseFlagIn = new ArrayList<>();
     for (String line : output.lines().toList()) {
       String[] words = line.split(" ", 2);
       String value = words.length > 1 ? words[1] : "";
       if (words[0].equals("argument")) {
         arguments.add(value);
+      } else if (words[0].equals("pause-flag")) {
+        pauseFlagIn.add(value);
       } else {
         single.put(words[0], value);
       }
@@ -66,7 +71,22 @@ public final class KubeletProbe {
         gates,
         (int) number(single.getOrDefault("cgroup", "")),
         "false".equals(String.valueOf(config.get("failCgroupV1"))),
-        number(single.getOrDefault("free", "")));
+        number(single.getOrDefault("free", "")),
+        single.getOrDefault("glibc", ""),
+        pauseFlagIn,
+        installed(single.getOrDefault("containerd", "")),
+        installed(single.getOrDefault("runc", "")));
+  }
+
+  /// @param line its version, and the package that owns it
+  private static Optional<Installed> installed(String line) {
+    String[] words = line.split(" ", 2);
+    return words[0].isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Installed(
+                words[0],
+                Optional.of(words.length > 1 ? words[1] : "").filter(it -> !it.isEmpty())));
   }
 
   private static long number(String text) {

@@ -30,15 +30,10 @@ public final class Backup {
         checked);
   }
 
-  /// @param after what must be there before the control planes are touched
+  /// @param after what must be there before the control planes or members are touched
   public static Optional<Step> beforeUpgrading(
-      StepList steps, ClusterSpec spec, ClusterState state, Collection<Step> after) {
-    return add(
-        steps,
-        spec,
-        state,
-        "a newer API server may store what an older one does not understand",
-        after);
+      StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
+    return add(steps, spec, state, why, after);
   }
 
   /// Taken from the first by name of those that are well. Not from the leader: another one may lead

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 ///
 /// 6. A worker joins while etcd serves: one cluster ID, one leader, a quorum of healthy voters. Who
 ///    else is down makes no difference to it.
+/// 7. A member is restarted only while every member is healthy and has a vote.
 ///
 /// Each question is answered by what is in the way, empty if nothing is.
 public final class QuorumRule {
@@ -125,6 +126,13 @@ public final class QuorumRule {
             healthy && !others.votersHealth().isHealthy()
                 ? Optional.of(others.votersHealth().inWords())
                 : Optional.empty());
+  }
+
+  /// With one or two voters etcd is away meanwhile; the plan says so.
+  public static Optional<String> mayRestart(EtcdState state, String memberId) {
+    return byId(state, memberId).isEmpty()
+        ? Optional.of("there is no member " + memberId)
+        : sound(state, Optional.empty());
   }
 
   /// Whether etcd serves well enough for a worker to be added.

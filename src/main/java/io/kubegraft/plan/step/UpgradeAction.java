@@ -6,7 +6,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a step does to bring a host in service to another version of Kubernetes.
-public sealed interface UpgradeAction extends Action {
+public sealed interface UpgradeAction extends Action
+    permits CompanionAction,
+        UpgradeAction.SendRelease,
+        UpgradeAction.CopyRelease,
+        UpgradeAction.EndV2,
+        UpgradeAction.ControlPlane,
+        UpgradeAction.Cordon,
+        UpgradeAction.Drain,
+        UpgradeAction.Kubelet,
+        UpgradeAction.Uncordon,
+        UpgradeAction.Check {
   /// Label of a node that an upgrade has cordoned, and will uncordon.
   String LABEL = "kubegraft.io/upgrading";
 
@@ -31,7 +41,7 @@ public sealed interface UpgradeAction extends Action {
   /// A program or an image of a release.
   ///
   /// @param name of the file on hosts
-  /// @param source its path on this machine, from the folder of the release
+  /// @param source its path on this machine, from the folder of releases
   /// @param image by which name the cluster runs it; empty if it is a program
   record ReleasedFile(
       String name, String source, String sha256, long bytes, Optional<String> image) {}
@@ -88,7 +98,7 @@ public sealed interface UpgradeAction extends Action {
     public String inWords() {
       return "copy "
           + String.join(", ", files.stream().map(ReleasedFile::name).toList())
-          + " "
+          + " for "
           + version
           + " from "
           + donor;
@@ -113,11 +123,26 @@ public sealed interface UpgradeAction extends Action {
         .toList();
   }
 
+  /// Restarts a member of etcd without version 2 of its API.
+  record EndV2(String version, String id, String name) implements UpgradeAction {
+    @Override
+    public String kind() {
+      return "etcd-v2-off";
+    }
+
+    @Override
+    public String inWords() {
+      return "take ETCD_ENABLE_V2 out of /etc/etcd.env, and restart etcd; not if that API has keys";
+    }
+  }
+
   /// `kubeadm upgrade` on a control plane.
   ///
   /// @param kubeadm the name of its program
   /// @param first whether it is the one that changes what the cluster has in common
-  record ControlPlane(String nodeName, String version, String kubeadm, boolean first)
+  /// @param stacked whether kubeadm runs etcd there
+  record ControlPlane(
+      String nodeName, String version, String kubeadm, boolean first, boolean stacked)
       implements UpgradeAction {
     /// Whether its kubeadm is that of a newer release.
     public boolean borrowsKubeadm() {
@@ -186,8 +211,11 @@ public sealed interface UpgradeAction extends Action {
   /// Puts the new kubelet in the place of the old one, with the programs beside it.
   ///
   /// @param programs of the release that are replaced where the host has them
-  record Kubelet(String nodeName, String version, List<String> programs) implements UpgradeAction {
+  /// @param pauseFlagIn files from which `--pod-infra-container-image` is taken out
+  record Kubelet(String nodeName, String version, List<String> programs, List<String> pauseFlagIn)
+      implements UpgradeAction {
     public Kubelet {
+      pauseFlagIn = List.copyOf(pauseFlagIn);
       programs = List.copyOf(programs);
     }
 
@@ -203,7 +231,14 @@ public sealed interface UpgradeAction extends Action {
 
     @Override
     public String inWords() {
-      return "restart the kubelet as " + version + "; the old one comes back if it does not start";
+      return (pauseFlagIn.isEmpty()
+              ? ""
+              : "take --pod-infra-container-image out of "
+                  + String.join(", ", pauseFlagIn)
+                  + ", and ")
+          + "restart the kubelet as "
+          + version
+          + "; the old one comes back if it does not start";
     }
   }
 

@@ -1,23 +1,32 @@
 package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.release.Architecture;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The hosts of the inventory whose nodes are in service, and in which order they take their turn.
+/// The hosts of the inventory whose nodes or members of etcd are in service, and in which order
+/// they take their turn.
 public final class LiveHosts {
   private final UpgradeFindings found;
   private final ClusterState state;
   private final Map<String, HostSpec> byNode;
+  private final Map<String, HostSpec> byMember = new TreeMap<>();
 
   public LiveHosts(ClusterSpec spec, UpgradeFindings found) {
     this.found = found;
@@ -26,6 +35,33 @@ public final class LiveHosts {
         spec.hosts().stream()
             .filter(host -> Newcomers.isLiveNode(host, found.state()))
             .collect(Collectors.toMap(HostSpec::nodeName, host -> host, (first, _) -> first));
+    for (EtcdMember member : state.etcd().members()) {
+      EtcdHosts.hostOf(member, spec, state).ifPresent(host -> byMember.put(member.id(), host));
+    }
+  }
+
+  public Optional<HostSpec> of(EtcdMember member) {
+    return Optional.ofNullable(byMember.get(member.id()));
+  }
+
+  /// Also those that run etcd and are no nodes.
+  List<HostSpec> withMembers() {
+    return inTurn(
+        Stream.concat(byNode.values().stream(), byMember.values().stream()).distinct().toList());
+  }
+
+  public Optional<Architecture> architecture(HostSpec host) {
+    return state
+        .node(host.nodeName())
+        .map(Node::architecture)
+        .or(() ->
+            Optional.ofNullable(found.members().get(host.name())).map(MemberSetup::architecture))
+        .flatMap(Architecture::parse);
+  }
+
+  /// Of the nodes.
+  public Set<Architecture> machines() {
+    return all().stream().flatMap(host -> architecture(host).stream()).collect(Collectors.toSet());
   }
 
   public Optional<HostSpec> of(String node) {
@@ -53,7 +89,15 @@ public final class LiveHosts {
   /// Whether it can be sent anything; all others wait for that.
   public boolean isReached(HostSpec host) {
     return !found.silent().containsKey(host.name())
-        && state.node(host.nodeName()).filter(node -> node.ready().isHealthy()).isPresent();
+        && state
+            .node(host.nodeName())
+            .filter(node -> node.ready().isHealthy() && hasContainerd(node))
+            .isPresent();
+  }
+
+  /// Images are brought to no other runtime.
+  public static boolean hasContainerd(Node node) {
+    return node.containerRuntime().startsWith("containerd://");
   }
 
   /// Whether an upgrade has begun with its node, and not finished.

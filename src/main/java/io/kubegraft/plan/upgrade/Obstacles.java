@@ -2,6 +2,7 @@ package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.Component;
+import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
@@ -10,7 +11,6 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Minor;
-import io.kubegraft.release.Release;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,38 +28,57 @@ import java.util.stream.Stream;
 /// @param from the minor version of the oldest API server
 /// @param drained names of the nodes that are emptied on the way
 public record Obstacles(
-    UpgradeFindings found, UpgradeRequest wanted, Minor from, Set<String> drained) {
+    UpgradeFindings found, UpgradeRequest wanted, LiveHosts live, Minor from, Set<String> drained) {
   public List<Refusal> refusals() {
-    return Stream.of(damaged(), removedApis(), unread(), settings(), deadWebhooks())
+    return Stream.of(removedApis(), storedAlpha(), unread(), settings(), cgroups(), deadWebhooks())
         .flatMap(List::stream)
         .toList();
   }
 
-  private List<Refusal> damaged() {
-    return found.releases().stream().flatMap(release -> damaged(release).stream()).toList();
+  /// No release promises to read what an alpha API of the one before has stored.
+  private List<Refusal> storedAlpha() {
+    return found.surroundings().alpha().stream()
+        .filter(it -> isOnTheWay(from.next()) && !wanted.removedApis().contains(it.groupVersion()))
+        .map(it ->
+            new Refusal(
+                Code.REMOVED_API,
+                "there are %s of the alpha API %s, and the next minor version may not read them"
+                    .formatted(it.resource(), it.groupVersion()),
+                Next.kubectl(
+                        "get -A -o yaml "
+                            + Shell.word(it.resource() + "." + it.groupVersion().split("/")[0]))
+                    .as("save them, then delete them")
+                    .then(
+                        Next.applyWith("--accept-removed-api " + Shell.word(it.groupVersion()))
+                            .as("if the release notes say that they stay"))))
+        .toList();
   }
 
-  private Optional<Refusal> damaged(Release release) {
-    List<String> files =
-        release.files().stream()
-            .map(Release.Stored::shown)
-            .filter(found.verdicts().damaged()::contains)
+  /// kubeadm would take from a control plane's kubelet what lets it start.
+  private List<Refusal> cgroups() {
+    List<String> hosts =
+        live.inTurn(live.all()).stream()
+            .filter(live::isControlPlane)
+            .map(HostSpec::name)
+            .filter(host ->
+                Optional.ofNullable(found.kubelets().get(host))
+                    .filter(kubelet -> kubelet.isOfKubeadm() && kubelet.cgroupVersion() == 1)
+                    .isPresent())
+            .sorted()
             .toList();
-    return files.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
+    return hosts.isEmpty()
+            || found.surroundings().acceptsCgroup1()
+            || wanted.to().minor().compareTo(UpgradePath.ENDS_ON_CGROUP_1) < 0
+        ? List.of()
+        : List.of(
             new Refusal(
-                Code.UPGRADE_REFUSED,
-                "these files can't be read, or have another checksum than SHA256SUMS beside them: "
-                    + String.join(", ", files),
-                Next.here("rm " + Shell.words(files))
-                    .then(
-                        Next.here(
-                            "kubegraft fetch %s --into %s --arch %s"
-                                .formatted(
-                                    release.version(),
-                                    Shell.word(wanted.folder()),
-                                    release.architecture())))
+                Code.HOST_KUBELET,
+                ("%s: the host has cgroup version 1, on which a kubelet from %s on starts only if it is"
+                        + " told to. kubeadm writes a control plane's kubelet configuration anew from"
+                        + " ConfigMap kubelet-config, which does not say so")
+                    .formatted(Many.names(hosts), UpgradePath.ENDS_ON_CGROUP_1),
+                Next.kubectl("-n kube-system edit configmap kubelet-config")
+                    .as("add failCgroupV1: false; the kernel's version 2 is better")
                     .thenApply()));
   }
 

@@ -9,8 +9,11 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.release.Architecture;
+import io.kubegraft.release.CompanionFile;
+import io.kubegraft.release.CompanionFolder;
 import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
+import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +31,8 @@ public record ReleaseSteps(
     UpgradeFindings found,
     UpgradeRequest wanted,
     LiveHosts hosts,
-    LiveVersions versions) {
+    LiveVersions versions,
+    CompanionWay companions) {
   private static final Set<ReleaseFile> OF_CONTROL_PLANES =
       EnumSet.of(
           ReleaseFile.KUBE_APISERVER,
@@ -37,6 +41,27 @@ public record ReleaseSteps(
 
   /// What a host needs of a release, and hasn't.
   private List<ReleasedFile> needs(
+      HostSpec host, Pass pass, Version kubeadm, Architecture machine, boolean goes) {
+    List<ReleasedFile> all = new ArrayList<>();
+    if (hosts.isReached(host)) {
+      all.addAll(ofKubernetes(host, pass, kubeadm, machine, goes));
+    }
+    for (CompanionFile file : companions.needs(pass.version(), host)) {
+      StoredCompanion stored = found.stored(file, machine).orElseThrow();
+      all.add(
+          new ReleasedFile(
+              file.fileName(),
+              CompanionFolder.place(file, machine),
+              stored.sha256().toString(),
+              stored.size(),
+              file.isImage()
+                  ? Optional.of(companions.image(pass.version(), file))
+                  : Optional.empty()));
+    }
+    return all;
+  }
+
+  private List<ReleasedFile> ofKubernetes(
       HostSpec host, Pass pass, Version kubeadm, Architecture machine, boolean goes) {
     Set<ReleaseFile> files = EnumSet.noneOf(ReleaseFile.class);
     Set<ReleasedFile> all = new LinkedHashSet<>();
@@ -64,7 +89,7 @@ public record ReleaseSteps(
     Release.Stored stored = from.file(ReleaseFile.KUBEADM);
     return new ReleasedFile(
         UpgradeAction.kubeadm(version.toString(), from.version().toString()),
-        "../../" + from.version() + "/linux-" + from.architecture() + "/kubeadm",
+        place(from, ReleaseFile.KUBEADM),
         stored.sha256().toString(),
         stored.size(),
         Optional.empty());
@@ -77,24 +102,25 @@ public record ReleaseSteps(
     List<Step> last = new ArrayList<>();
     for (Architecture machine : Architecture.values()) {
       Map<HostSpec, List<ReleasedFile>> needs = new LinkedHashMap<>();
-      // The coordinator is open already, and a control plane needs most.
-      hosts.inTurn(hosts.all()).stream()
+      // The coordinator is open already, and a control plane needs most. Only a node takes images.
+      hosts.withMembers().stream()
           .sorted(
               Comparator.comparing(
-                  (HostSpec host) -> !host.name().equals(found.state().api().coordinator())))
-          .filter(host -> hosts.isReached(host) && machine.toString().equals(architecture(host)))
+                      (HostSpec host) -> !host.name().equals(found.state().api().coordinator()))
+                  .thenComparing(host -> !hosts.isReached(host)))
+          .filter(host -> hosts.architecture(host).equals(Optional.of(machine)))
           .forEach(
               host -> needs.put(host, needs(host, pass, kubeadm, machine, all.contains(host))));
       needs.values().removeIf(List::isEmpty);
       if (!needs.isEmpty()) {
-        last.addAll(spread(release(pass.version(), machine), needs, before));
+        last.addAll(spread(pass.version().toString(), machine, needs, before));
       }
     }
     return last;
   }
 
-  private String architecture(HostSpec host) {
-    return found.state().node(host.nodeName()).map(Node::architecture).orElse("");
+  private static String place(Release release, ReleaseFile file) {
+    return release.version() + "/linux-" + release.architecture() + "/" + file.fileName();
   }
 
   private Release release(Version version, Architecture machine) {
@@ -106,19 +132,17 @@ public record ReleaseSteps(
 
   /// @param needs what each host of one architecture needs; the first one gets it from here
   private List<Step> spread(
-      Release release, Map<HostSpec, List<ReleasedFile>> needs, List<Step> before) {
-    String version = release.version().toString();
-    String platform = "linux/" + release.architecture();
+      String version,
+      Architecture machine,
+      Map<HostSpec, List<ReleasedFile>> needs,
+      List<Step> before) {
+    String platform = "linux/" + machine;
     HostSpec first = needs.keySet().iterator().next();
     List<ReleasedFile> all = needs.values().stream().flatMap(List::stream).distinct().toList();
     Step sent =
         steps.add(
             first.name(),
-            new UpgradeAction.SendRelease(
-                version,
-                wanted.folder() + "/" + version + "/linux-" + release.architecture(),
-                platform,
-                all),
+            new UpgradeAction.SendRelease(version, wanted.folder(), platform, all),
             "the other hosts get them from there; nothing that runs is touched",
             before);
     List<Step> last = new ArrayList<>(List.of(sent));
@@ -162,7 +186,7 @@ public record ReleaseSteps(
         .map(stored ->
             new ReleasedFile(
                 stored.file().fileName(),
-                stored.file().fileName(),
+                place(release, stored.file()),
                 stored.sha256().toString(),
                 stored.size(),
                 stored.file().isImage()

@@ -23,6 +23,12 @@ public final class UpgradePath {
   /// own.
   public static final Minor FIRST = new Minor(1, 31);
 
+  /// From this minor version on a kubelet ends on cgroup version 1, unless it is told not to.
+  public static final Minor ENDS_ON_CGROUP_1 = new Minor(1, 35);
+
+  /// From this one on it does not know `--pod-infra-container-image`, which had no effect before.
+  public static final Minor WITHOUT_PAUSE_FLAG = new Minor(1, 35);
+
   private UpgradePath() {}
 
   /// Whose kubeadm brings control planes to a version.

@@ -1,6 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.release.Companions;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +19,7 @@ import java.util.Set;
 public record UpgradeRequest(
     WantedVersion to,
     String folder,
+    Companions companions,
     Optional<Set<String>> limit,
     int atOnce,
     Optional<String> check,
@@ -29,6 +31,21 @@ public record UpgradeRequest(
     limit = limit.map(Set::copyOf);
     daemonSets = Set.copyOf(daemonSets);
     removedApis = Set.copyOf(removedApis);
+  }
+
+  /// The same for another version.
+  public UpgradeRequest to(WantedVersion other) {
+    return new UpgradeRequest(
+        other,
+        folder,
+        companions,
+        limit,
+        atOnce,
+        check,
+        eviction,
+        pending,
+        daemonSets,
+        removedApis);
   }
 
   public boolean covers(String host) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /// steps together. Every form of the plan for people is made from this.
 ///
 /// @param blocks in the order in which they are done
-record PlanParts(Part part, List<Block> blocks) {
+/// @param inWaves whether hosts that take turns do so several at once
+record PlanParts(Part part, List<Block> blocks, boolean inWaves) {
   /// So many ways in which one step differs from host to host are told.
   private static final int WAYS = 4;
 
@@ -102,9 +103,15 @@ record PlanParts(Part part, List<Block> blocks) {
                 hosts.stream().filter(going::contains).toList(),
                 numbered));
       }
-      parts.add(new PlanParts(part.getKey(), blocks));
+      parts.add(
+          new PlanParts(part.getKey(), blocks, phase.inTurn() && sharesTurns(part.getValue())));
     }
     return parts;
+  }
+
+  /// Hosts of one wave wait for the same steps.
+  private static boolean sharesTurns(List<Step> steps) {
+    return steps.stream().map(Step::after).distinct().count() < steps.size();
   }
 
   private static Set<String> without(Set<String> hosts, Set<String> others) {

@@ -1,6 +1,7 @@
 package io.kubegraft.view.plan;
 
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
@@ -16,7 +17,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// A plan as a text that one could follow by hand, from its first line to its last.
 ///
@@ -139,6 +142,9 @@ public final class PlanText {
   }
 
   private static String pace(PlanParts part) {
+    if (part.inWaves()) {
+      return "control planes one at a time, workers in waves";
+    }
     if (!part.part().phase().sideBySide() || part.part().phase().inTurn()) {
       return "one at a time";
     }
@@ -236,12 +242,37 @@ public final class PlanText {
     facts.put(
         "Hosts contacted",
         (opened > Many.ALL_UP_TO ? opened + " hosts: " : "") + Names.ranges(plan.opens()));
+    UpgradeWay way = UpgradeWay.of(plan);
+    if (!way.versions().isEmpty()) {
+      facts.put(
+          "Versions",
+          way.versions().entrySet().stream()
+              .map(part -> part.getKey() + " " + String.join(" → ", part.getValue()))
+              .collect(Collectors.joining("; ")));
+      facts.put("Drains", drains(way.drains()));
+    }
     facts.put("Restarts", disruptions.restartsInWords());
     if (!disruptions.shapes().isEmpty()) {
       facts.put("etcd", String.join(" → ", disruptions.way()));
     }
     expected.ifPresent(time -> facts.put("Time", time.inWords()));
     return facts;
+  }
+
+  private static String drains(Map<String, Integer> byHost) {
+    Map<Integer, List<String>> hosts =
+        byHost.keySet().stream()
+            .sorted()
+            .collect(
+                Collectors.groupingBy(
+                    host -> byHost.getOrDefault(host, 0), TreeMap::new, Collectors.toList()));
+    return hosts.isEmpty()
+        ? "none"
+        : hosts.entrySet().stream()
+            .map(each ->
+                Names.ranges(each.getValue())
+                    + (each.getKey() == 1 ? " once" : " " + each.getKey() + " times"))
+            .collect(Collectors.joining("; "));
   }
 
   private void leftOut(HostGroup<LeftOut> group) {

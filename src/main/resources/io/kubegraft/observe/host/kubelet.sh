@@ -14,4 +14,16 @@ case $(stat -f -c %T /sys/fs/cgroup 2>/dev/null) in
   tmpfs) echo 'cgroup 1' ;;
 esac
 echo "free $(df -kP /var/lib | sed -n '2s/^[^ ]* *[0-9]* *[0-9]* *\([0-9]*\).*/\1/p')"
+echo "glibc $(getconf GNU_LIBC_VERSION 2>/dev/null | sed 's/^glibc //')"
+for f in /var/lib/kubelet/kubeadm-flags.env /etc/kubernetes/kubelet.env /etc/default/kubelet /etc/sysconfig/kubelet; do
+  grep -q -s -e --pod-infra-container-image "/proc/${pid:-0}/cmdline" || break
+  ! grep -q -s -e '^[^#]*--pod-infra-container-image' "$f" || echo "pause-flag $f"
+done
+owner() { readlink -f "$1" | owners | sed -n 's/^owns \([^ ]*\) .*/\1/p' | head -n 1; }
+program=$(containerd_program)
+if [ -x "$program" ]; then
+  echo "containerd $(ctr --timeout 5s version 2>/dev/null | sed -n '/^Server:/,$s/^ *Version: *v\{0,1\}\([0-9.]*\).*/\1/p') $(owner "$program")"
+fi
+program=$(runc_program)
+[ ! -x "$program" ] || echo "runc $(runc_version "$program") $(owner "$program")"
 echo end

@@ -87,6 +87,12 @@ list=$(echo "$list" | sort -u)
 echo "$reads" | grep '^stays '
 # Programs that a package manager put there, with their units: a newcomer may get them from its own.
 owned=$({ echo "$list" | grep -v '^/etc/'; echo "$bin/kubectl"; } | owners)
+# After an upgrade it still has the old kubelet on its list, and a newcomer must not get that one.
+listed=$(echo "$owned" | versions | sed -n 's/^owned kubelet \([0-9.]*\).*/\1/p')
+if [ -n "$listed" ]; then
+  runs=$("$bin/kubelet" --version 2>/dev/null | sed -n 's/^Kubernetes v\([0-9.]*\).*/\1/p')
+  [ "${runs:-$listed}" = "$listed" ] || owned=
+fi
 if [ -n "$owned" ]; then
   echo "$owned" | versions
   echo "$owned"

@@ -20,8 +20,10 @@ class KubeletGateTest {
 
   private void pass(String node) {
     new KubeletGate(
-            planes, () -> new RunningVersions(versions, Optional.empty(), ""), Duration.ZERO)
-        .pass(new UpgradeAction.Kubelet(node, "v1.36.3", List.of("kubelet")), (_, _, _) -> {});
+            planes, () -> new RunningVersions(versions, Optional.empty(), "", ""), Duration.ZERO)
+        .pass(
+            new UpgradeAction.Kubelet(node, "v1.36.3", List.of("kubelet"), List.of()),
+            (_, _, _) -> {});
   }
 
   @Test

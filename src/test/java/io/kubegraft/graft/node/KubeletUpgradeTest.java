@@ -25,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KubeletUpgradeTest extends AgainstFakeApi {
   private static final String NEW = "/var/lib/kubegraft/v1.36.3/";
 
+  private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
+
   @TempDir private Path folder;
   private RootedHost host = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
 
@@ -70,7 +72,8 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     return new KubeletUpgrade(
         api,
         host,
-        new UpgradeAction.Kubelet("node4", "v1.36.3", List.of("kubelet", "kubeadm", "kubectl")),
+        new UpgradeAction.Kubelet(
+            "node4", "v1.36.3", List.of("kubelet", "kubeadm", "kubectl"), List.of(FLAGS)),
         gate,
         Duration.ofMillis(400));
   }
@@ -100,6 +103,27 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     assertThat(failure)
         .hasMessageContaining("kubelet v1.35.4 runs there again")
         .hasMessageContaining("unknown flag");
+  }
+
+  @Test
+  void theFlagThatANewKubeletRefusesIsTakenOutAndNoOther() {
+    runs("v1.36.3");
+    host.file(FLAGS, "ARGS=\"--v=2 --pod-infra-container-image=registry.k8s.io/pause:3.10\"\n");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text(FLAGS)).isEqualTo("ARGS=\"--v=2 \"\n");
+  }
+
+  @Test
+  void aPackageWhoseProgramIsReplacedIsHeld() {
+    runs("v1.36.3");
+    host.tool("dpkg-query", "echo \"${2##*/}: $2\"");
+    host.tool("apt-mark", "case $1 in showhold) echo kubeadm ;; hold) echo $2 >>/run/held ;; esac");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/held")).isEqualTo("kubelet\n");
   }
 
   /// Killed after the programs were changed and before the restart.

@@ -353,6 +353,7 @@ public final class FakeApi implements AutoCloseable {
             "configmaps",
             "pods",
             "volumeattachments",
+            "apiservices",
             "daemonsets",
             "events",
             "certificatesigningrequests",

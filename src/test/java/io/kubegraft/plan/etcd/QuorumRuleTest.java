@@ -31,6 +31,14 @@ class QuorumRuleTest {
   }
 
   @Test
+  void aMemberIsRestartedOnlyWhileAllAreHealthyAndVote() {
+    assertThat(QuorumRule.mayRestart(state(voters(3)), "a2")).isEmpty();
+    assertThat(QuorumRule.mayRestart(with(voter(3).with(SICK)), "a2")).isPresent();
+    assertThat(QuorumRule.mayRestart(with(learner(3)), "a2")).isPresent();
+    assertThat(QuorumRule.mayRestart(state(voters(3)), "a9")).contains("there is no member a9");
+  }
+
+  @Test
   void aWorkerJoinsWhileEtcdServesWhoeverElseIsDown() {
     assertThat(QuorumRule.mayRelyOn(with(voter(3).with(SICK)))).isEmpty();
     assertThat(QuorumRule.mayRelyOn(state(voters(1)))).isEmpty();

@@ -1,0 +1,35 @@
+package io.kubegraft.cluster;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/// What else of a cluster an upgrade concerns.
+///
+/// @param dns its CoreDNS; empty if there is no Deployment kube-system/coredns
+/// @param alpha kinds of objects that are stored, and that only an alpha API serves
+/// @param storageDrivers names of its CSI drivers
+/// @param acceptsCgroup1 whether ConfigMap kubelet-config says `failCgroupV1: false`
+/// @param caEnds the last day of its CA, if that is within a year
+public record Surroundings(
+    Optional<Dns> dns,
+    List<StoredAlpha> alpha,
+    List<String> storageDrivers,
+    boolean acceptsCgroup1,
+    Optional<LocalDate> caEnds) {
+  public Surroundings {
+    alpha = List.copyOf(alpha);
+    storageDrivers = List.copyOf(storageDrivers);
+  }
+
+  /// @param images of the Deployment and of its pods: more than one during a rollout
+  /// @param manager who would put its own image back, such as `Helm`
+  public record Dns(List<String> images, Optional<String> manager) {
+    public Dns {
+      images = List.copyOf(images);
+    }
+  }
+
+  /// @param groupVersion such as `scheduling.k8s.io/v1alpha2`
+  public record StoredAlpha(String groupVersion, String resource) {}
+}

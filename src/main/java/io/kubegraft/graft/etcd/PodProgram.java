@@ -1,0 +1,107 @@
+package io.kubegraft.graft.etcd;
+
+import io.kubegraft.graft.step.Processes;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.FileMode;
+import io.kubegraft.remote.Host;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The image of the etcd that kubeadm runs. Nothing else of its manifest changes.
+///
+/// @param image the new one
+record PodProgram(Host host, String image) implements MemberProgram {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Pattern IMAGE = Pattern.compile("(?m)^([ -]+image: *)\\S+$");
+  private static final String LOG = "tail -n %d /var/log/pods/kube-system_etcd-*/etcd/*.log";
+
+  /// Not in the folder of manifests: a kubelet takes what lies there for a pod.
+  private static final String NEXT = "/etc/kubernetes/kubegraft-etcd.next";
+
+  private static final String OLD = "/var/lib/kubegraft/replaced/etcd.yaml";
+  private static final String SCRIPT = "/var/lib/kubegraft/etcd-restart.sh";
+
+  private String read(String path) {
+    return host.read(path)
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .orElseThrow(() -> failure(path + " is not there"));
+  }
+
+  private StepException failure(String what) {
+    return new StepException(
+        Code.UPGRADE_ETCD,
+        host.name() + ": " + what,
+        Next.on(host.name(), "ls -l /etc/kubernetes/manifests")
+            .then(Next.applyWith("--keep etcd").as("leaves etcd as it is")));
+  }
+
+  @Override
+  public void prepare() {
+    if (IMAGE.matcher(read(EtcdEnv.POD)).results().count() != 1) {
+      throw failure(EtcdEnv.POD + " does not name exactly one image");
+    }
+  }
+
+  @Override
+  public Optional<String> change() {
+    String old = read(EtcdEnv.POD);
+    String changed = IMAGE.matcher(old).replaceFirst("$1" + Matcher.quoteReplacement(image));
+    if (!changed.equals(old)) {
+      host.must("mkdir -p /var/lib/kubegraft/replaced", LIMIT);
+      write(OLD, old);
+    }
+    restart(changed);
+    return Optional.empty();
+  }
+
+  @Override
+  public void takeBack() {
+    restart(read(OLD));
+  }
+
+  private void write(String path, String text) {
+    FileMode mode = host.modeOf(EtcdEnv.POD);
+    host.write(path, text.getBytes(StandardCharsets.UTF_8), mode);
+  }
+
+  private void restart(String manifest) {
+    // etcd's own are in a folder in that of the cluster.
+    String keys =
+        EtcdEnv.ofPod(manifest)
+            .value("ETCD_CERT_FILE")
+            .map(path -> path.replaceFirst("/[^/]*/[^/]*$", ""))
+            .orElseThrow(() -> failure(EtcdEnv.POD + " has no --cert-file"));
+    write(NEXT, manifest);
+    write(SCRIPT, Processes.FIND + Script.beside(PodProgram.class, "pod-restart.sh"));
+    host.must(
+        "systemd-run --quiet --wait --collect --unit kubegraft-etcd /bin/sh %s %s %s"
+            .formatted(SCRIPT, NEXT, Shell.quote(keys)),
+        LIMIT);
+  }
+
+  /// kubeadm has never turned that API on, so what its log has is somebody's own doing.
+  @Override
+  public void shortenLog() {
+    throw failure("etcd's log has requests of version 2 of its API, and 3.6 would not start");
+  }
+
+  @Override
+  public void settle() {}
+
+  @Override
+  public String log() {
+    return host.run(LOG.formatted(8) + " 2>&1", LIMIT).stdout().strip();
+  }
+
+  @Override
+  public Next look() {
+    return Next.on(host.name(), LOG.formatted(50));
+  }
+}

@@ -1,0 +1,81 @@
+package io.kubegraft.graft.etcd;
+
+import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.call.EtcdCallException;
+import io.kubegraft.observe.etcd.EtcdApi;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Restarts a member without version 2 of etcd's API. While one member serves it, even a health
+/// check writes an entry to the log of all, at which an etcd 3.6 ends.
+public final class V2Shutdown implements Work {
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  private final Host host;
+  private final EtcdApi etcd;
+  private final MemberRestart restart;
+
+  /// @param servers throws unless all API servers are ready
+  public V2Shutdown(
+      Host host, EtcdApi etcd, UpgradeAction.EndV2 action, Consumer<Progress> servers) {
+    this.host = host;
+    this.etcd = etcd;
+    this.restart = new MemberRestart(etcd, action.id(), action.name(), servers);
+  }
+
+  private EtcdMember member() {
+    return restart.own(etcd.state()).orElseThrow(() -> failure("is no member any more"));
+  }
+
+  private Optional<Integer> keys() {
+    try {
+      return etcd.v2Keys(member());
+    } catch (EtcdCallException e) {
+      throw failure("does not tell whether it serves version 2 of the API: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public String act(Progress progress) {
+    if (keys().orElse(0) > 0) {
+      throw V2Store.hasKeys(restart.name());
+    }
+    String version = member().version();
+    restart.prepare(_ -> Optional.empty(), progress);
+    progress.at("restarting " + restart.name());
+    host.must(
+        """
+        # restart etcd without version 2 of its API
+        set -e
+        sed -i '/^ETCD_ENABLE_V2=/d' %s
+        systemctl restart etcd.service
+        """
+            .formatted(EtcdEnv.PATH),
+        LIMIT);
+    restart.await(version, look(), progress);
+    restart.servers().accept(progress);
+    return "off";
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    if (keys().isPresent()) {
+      throw failure("still serves version 2 of the API: something else than /etc/etcd.env says so");
+    }
+  }
+
+  private StepException failure(String what) {
+    return new StepException(Code.UPGRADE_ETCD, restart.name() + " " + what, look());
+  }
+
+  private Next look() {
+    return Next.on(host.name(), "systemctl cat etcd; journalctl -u etcd -n 50").thenApply();
+  }
+}

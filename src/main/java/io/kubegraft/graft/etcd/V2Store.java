@@ -1,0 +1,55 @@
+package io.kubegraft.graft.etcd;
+
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.host.EtcdKind;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Output;
+import java.time.Duration;
+
+/// What version 2 of etcd's API has left in a member's data, as the member's own etcdutl finds it.
+/// etcd 3.6 does not start with any of it. Kubespray up to v2.30 turns that API on.
+sealed interface V2Store {
+  record Clean() implements V2Store {}
+
+  /// Only requests in the log, which a snapshot makes the member forget.
+  record InLog() implements V2Store {}
+
+  /// Keys that somebody has stored.
+  record HasKeys() implements V2Store {}
+
+  record Unknown(String why) implements V2Store {}
+
+  static StepException hasKeys(String member) {
+    return new StepException(
+        Code.UPGRADE_ETCD,
+        member
+            + " has keys of version 2 of etcd's API, which etcd 3.6 does not have. Kubernetes stores"
+            + " none there: they are another program's",
+        Next.words("find out whose they are (ETCDCTL_API=2 etcdctl ls -r), and delete them")
+            .then(Next.applyWith("--keep etcd").as("leaves etcd as it is")));
+  }
+
+  static V2Store of(Host host) {
+    Output said =
+        host.run(
+            "# look for data of version 2 of etcd's API\n"
+                + EtcdKind.functions()
+                + """
+                setting() { etcd_settings | sed -n "s/^$1=//p" | tail -n 1 | tr -d "\\"'"; }
+                log=$(setting ETCD_WAL_DIR)
+                "$(dirname "$(etcd_program)")/etcdutl" check v2store \\
+                  --data-dir "$(setting ETCD_DATA_DIR)" ${log:+--wal-dir "$log"} 2>&1
+                """,
+            Duration.ofMinutes(5));
+    String last = said.stdout().strip().lines().reduce((_, line) -> line).orElse("");
+    if (said.ok() && last.startsWith("No custom content")) {
+      return new Clean();
+    }
+    if (last.contains("detected custom")) {
+      return last.contains("v2store") ? new HasKeys() : new InLog();
+    }
+    return new Unknown(last);
+  }
+}

@@ -1,0 +1,63 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.graft.step.ReplacedPrograms;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.RuntimeKind;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import java.time.Duration;
+
+/// Puts a new runc in the place of the old one, once it has run there. No process of it lasts, so
+/// nothing is restarted.
+public record RuncUpgrade(Host host, CompanionAction.Runc action) implements Work {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  private String version(String program) {
+    return "v"
+        + host.must(
+                "# ask runc for its version\n"
+                    + RuntimeKind.functions()
+                    + "runc_version "
+                    + program,
+                LIMIT)
+            .strip();
+  }
+
+  @Override
+  public boolean check() {
+    return version("\"$(runc_program)\"").equals(action.to());
+  }
+
+  @Override
+  public String act(Progress progress) {
+    if (!version(Shell.quote(action.source())).equals(action.to())) {
+      throw failure(action.source() + " does not run there, so nothing was changed");
+    }
+    host.must(
+        "# replace runc\nset -eu\n"
+            + RuntimeKind.functions()
+            + ReplacedPrograms.functions()
+            + "replace %s \"$(runc_program)\"".formatted(Shell.quote(action.source())),
+        LIMIT);
+    return action.to();
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    if (!check()) {
+      throw failure("runc is not " + action.to() + " after it was replaced");
+    }
+  }
+
+  private StepException failure(String what) {
+    return new StepException(
+        Code.UPGRADE,
+        host.name() + ": " + what,
+        Next.on(host.name(), Shell.word(action.source()) + " --version")
+            .then(Next.applyWith("--keep runc").as("leaves it as it is")));
+  }
+}

@@ -1,0 +1,142 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.graft.step.ReplacedPrograms;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.UnitLog;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.RuntimeKind;
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Output;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Puts a new containerd in the place of the old one on a drained node, and restarts it. Its
+/// configuration stays as it is: the new one reads the old format, and the old one must still
+/// understand it if it has to come back.
+public final class RuntimeUpgrade implements Work {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration TO_CHANGE = Duration.ofMinutes(5);
+  private static final Duration PAUSE = Duration.ofMillis(300);
+
+  private final Host host;
+  private final CompanionAction.Containerd action;
+  private final Duration limit;
+
+  public RuntimeUpgrade(Host host, CompanionAction.Containerd action) {
+    this(host, action, LIMIT);
+  }
+
+  /// @param limit how long a new containerd is waited for, and then the old one
+  RuntimeUpgrade(Host host, CompanionAction.Containerd action, Duration limit) {
+    this.host = host;
+    this.action = action;
+    this.limit = limit;
+  }
+
+  private static String script(String title, String body) {
+    return "# "
+        + title
+        + "\n"
+        + RuntimeKind.functions()
+        + ReplacedPrograms.functions()
+        + Script.beside(RuntimeUpgrade.class, "containerd-programs.sh")
+        + body
+        + "\n";
+  }
+
+  @Override
+  public boolean check() {
+    return serving().equals(action.to());
+  }
+
+  private String serving() {
+    return host.must(script("ask containerd for its version", "serving"), TO_CHANGE).strip();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    String before = serving();
+    Output tried =
+        host.run(
+            script(
+                "try the new containerd",
+                "new=$(unpack " + Shell.quote(action.source()) + ")\ntry \"$new\"\necho \"$new\""),
+            TO_CHANGE);
+    if (!tried.ok()) {
+      throw failure(
+          "containerd " + action.to() + " would not work there, so nothing was changed",
+          tried.stderr().strip());
+    }
+    progress.at("restarting containerd");
+    host.must(
+        script(
+            "replace containerd's programs", "new_programs " + Shell.quote(tried.stdout().strip())),
+        TO_CHANGE);
+    Optional<String> failed = restarted(action.to(), progress);
+    if (failed.isEmpty()) {
+      return before + " → " + action.to();
+    }
+    String log = host.run(UnitLog.ofLastStart("containerd", 10), TO_CHANGE).stdout().strip();
+    progress.at("the new containerd did not come up; the old one comes back");
+    host.must(script("put containerd's old programs back", "old_programs"), TO_CHANGE);
+    throw failure(
+        "containerd " + action.to() + " did not come up (" + failed.get() + ")",
+        restarted(before, progress)
+                .map(
+                    why -> "containerd " + before + " was put back, and is not well either: " + why)
+                .orElse("containerd " + before + " runs there again.")
+            + "\nThe log of the new one:\n"
+            + log);
+  }
+
+  /// @return why it does not serve with that version
+  private Optional<String> restarted(String version, Progress progress) {
+    if (!host.run(script("restart containerd", "restart"), TO_CHANGE).ok()) {
+      return Optional.of("containerd.service did not start");
+    }
+    try {
+      await(version, progress);
+      return Optional.empty();
+    } catch (StepException e) {
+      if (e.code() != Code.UPGRADE) {
+        throw e;
+      }
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void await(String version, Progress progress) {
+    new Waiting(limit, PAUSE, progress)
+        .until(
+            () ->
+                Optional.of(serving())
+                    .filter(runs -> runs.isEmpty() || !runs.equals(version))
+                    .map(runs ->
+                        runs.isEmpty()
+                            ? "containerd does not serve kubelets"
+                            : "containerd " + runs + " runs"),
+            Code.UPGRADE,
+            next());
+  }
+
+  private StepException failure(String what, String more) {
+    return new StepException(Code.UPGRADE, host.name() + ": " + what + "\n" + more, next());
+  }
+
+  private Next next() {
+    return Next.on(host.name(), "journalctl -u containerd -n 100; ctr deprecations list")
+        .thenApply()
+        .then(Next.applyWith("--keep containerd").as("leaves it as it is"));
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    await(action.to(), progress);
+  }
+}

@@ -1,0 +1,130 @@
+package io.kubegraft.observe.api;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.problem.Next;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The Deployment kube-system/coredns, as kubeadm and Kubespray make it: CoreDNS is its first
+/// container.
+public final class CoreDns {
+  private static final String NAME = "coredns";
+
+  /// What those who manage objects leave on them, as a label or annotation.
+  private static final Map<String, String> MANAGERS =
+      Map.of(
+          "meta.helm.sh/release-name", "Helm",
+          "argocd.argoproj.io/tracking-id", "Argo CD",
+          "kustomize.toolkit.fluxcd.io/name", "Flux");
+
+  private final KubernetesClient client;
+  private final KubernetesClient once;
+  private final Writes writes;
+  private final Patches patches;
+
+  /// @param once for one try of a write
+  CoreDns(KubernetesClient client, KubernetesClient once, Writes writes, Patches patches) {
+    this.client = client;
+    this.once = once;
+    this.writes = writes;
+    this.patches = patches;
+  }
+
+  private static Resource<Deployment> in(KubernetesClient client) {
+    return client.apps().deployments().inNamespace("kube-system").withName(NAME);
+  }
+
+  Optional<Surroundings.Dns> read() {
+    return Optional.ofNullable(in(client).get())
+        .map(it ->
+            new Surroundings.Dns(
+                Stream.concat(
+                        Stream.of(image(it)), pods(it).stream().map(pod -> image(pod.getSpec())))
+                    .distinct()
+                    .sorted()
+                    .toList(),
+                MANAGERS.entrySet().stream()
+                    .filter(mark ->
+                        it.getMetadata().getAnnotations().containsKey(mark.getKey())
+                            || it.getMetadata().getLabels().containsKey(mark.getKey()))
+                    .map(Map.Entry::getValue)
+                    .sorted()
+                    .findFirst()));
+  }
+
+  /// Those that run or will. Others may have the same labels, such as node-local caches.
+  private List<Pod> pods(Deployment deployment) {
+    return client
+        .pods()
+        .inNamespace("kube-system")
+        .withLabelSelector(deployment.getSpec().getSelector())
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+        .filter(pod -> !List.of("Failed", "Succeeded").contains(pod.getStatus().getPhase()))
+        .filter(pod ->
+            pod.getMetadata().getOwnerReferences().stream()
+                .anyMatch(by -> by.getName().matches(NAME + "-[a-z0-9]+")))
+        .toList();
+  }
+
+  private static String image(Deployment deployment) {
+    return image(deployment.getSpec().getTemplate().getSpec());
+  }
+
+  private static String image(PodSpec spec) {
+    return spec.getContainers().stream().map(Container::getImage).findFirst().orElse("");
+  }
+
+  public void setImage(String image) {
+    writes.to(
+        "Deployment kube-system/" + NAME,
+        Next.kubectl("-n kube-system get deployment " + NAME + " -o yaml"),
+        () ->
+            patches.replace(
+                in(once),
+                "/spec/template/spec/containers/0/image",
+                image(in(client).require()),
+                image));
+  }
+
+  public int readyPods() {
+    return number(in(client).require().getStatus().getAvailableReplicas());
+  }
+
+  /// What keeps all its pods from running this image.
+  ///
+  /// @param ready so many must be, unless fewer are wanted
+  public Optional<String> missing(String image, int ready) {
+    Deployment deployment = in(client).require();
+    DeploymentStatus status = deployment.getStatus();
+    if (!image(deployment).equals(image)) {
+      return Optional.of("Deployment " + NAME + " has the image " + image(deployment));
+    }
+    int needed = Math.min(ready, number(deployment.getSpec().getReplicas()));
+    int others = number(status.getReplicas()) - number(status.getUpdatedReplicas());
+    int available = number(status.getAvailableReplicas());
+    boolean seen =
+        Objects.equals(status.getObservedGeneration(), deployment.getMetadata().getGeneration());
+    return seen && others == 0 && available >= needed
+        ? Optional.empty()
+        : Optional.of(
+            "%s: %d pods are ready (%d needed), %d have another image"
+                .formatted(NAME, available, needed, others));
+  }
+
+  private static int number(Integer value) {
+    return value == null ? 0 : value;
+  }
+}

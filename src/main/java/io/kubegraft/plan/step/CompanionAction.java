@@ -1,0 +1,85 @@
+package io.kubegraft.plan.step;
+
+import io.kubegraft.release.Companion;
+
+/// What a step does to bring etcd, containerd, runc or CoreDNS to another version. Its {@link
+/// #version} is that of the Kubernetes with which it goes.
+public sealed interface CompanionAction extends UpgradeAction {
+  Companion companion();
+
+  /// Its own version, such as `v3.6.16`.
+  String to();
+
+  /// Where the host has the new one: the path of a file, or the name of an image.
+  String source();
+
+  @Override
+  default String kind() {
+    return "new-" + companion();
+  }
+
+  /// One member of etcd.
+  ///
+  /// @param inPod whether kubeadm runs it
+  record Member(String version, String id, String name, String to, String source, boolean inPod)
+      implements CompanionAction {
+    @Override
+    public Companion companion() {
+      return Companion.ETCD;
+    }
+
+    @Override
+    public String inWords() {
+      return "restart etcd as " + to + "; the old one comes back if it does not start";
+    }
+  }
+
+  record Containerd(String version, String to, String source) implements CompanionAction {
+    @Override
+    public Companion companion() {
+      return Companion.CONTAINERD;
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String inWords() {
+      return "restart containerd as " + to + "; the old one comes back if it does not start";
+    }
+  }
+
+  record Runc(String version, String to, String source) implements CompanionAction {
+    @Override
+    public Companion companion() {
+      return Companion.RUNC;
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    @Override
+    public String inWords() {
+      return "replace runc with " + to;
+    }
+  }
+
+  /// @param before the image that comes back if the new one does not get ready
+  record Dns(String version, String to, String source, String before) implements CompanionAction {
+    @Override
+    public Companion companion() {
+      return Companion.COREDNS;
+    }
+
+    @Override
+    public String inWords() {
+      return "give Deployment coredns the image "
+          + source
+          + "; the old one comes back if its pods do not get ready";
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What other tools must be told after an upgrade, or they would take it back.
+public record Afterwards(UpgradeFindings found, List<Step> steps, Version target) {
+  public List<Note> notes() {
+    List<Note> notes = new ArrayList<>();
+    if (found.kubelets().values().stream().anyMatch(KubeletSetup::isOfKubespray)) {
+      notes.add(kubespray());
+    }
+    packages().ifPresent(notes::add);
+    if (steps.stream()
+        .anyMatch(step -> step.action() instanceof UpgradeAction.ControlPlane it && it.stacked())) {
+      notes.add(
+          new Note(
+              "kubeadm-config gets the version of etcd that runs (etcd.local.imageTag), so that new"
+                  + " control planes get the same. Take it out before you upgrade with kubeadm alone"));
+    }
+    return notes;
+  }
+
+  private Note kubespray() {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put("kube_version", target.numbers());
+    for (Step step : steps) {
+      if (step.action() instanceof CompanionAction action) {
+        variables.put(action.companion() + "_version", action.to().substring(1));
+      }
+    }
+    return new Note(
+        "before Kubespray runs again, take a release of it that knows these versions, and set them"
+            + " in the inventory; otherwise it installs its own, also older ones: "
+            + variables.entrySet().stream()
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .collect(Collectors.joining(", ")));
+  }
+
+  private Optional<Note> packages() {
+    List<String> hosts =
+        steps.stream()
+            .filter(step -> step.action() instanceof UpgradeAction.Kubelet)
+            .map(Step::host)
+            .distinct()
+            .filter(host ->
+                Optional.ofNullable(found.kubelets().get(host))
+                    .flatMap(KubeletSetup::owner)
+                    .isPresent())
+            .toList();
+    return hosts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                ("the kubelet on %s is from a package. Its programs are replaced, and apt holds it;"
+                        + " the package manager goes on showing the old version until you install %s"
+                        + " from the repository of %s. Do not let it install another one")
+                    .formatted(Many.names(hosts), target.numbers(), target.minor())));
+  }
+}

@@ -1,0 +1,140 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.Node;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.release.Minor;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// What stays as it is, and may not fit the new Kubernetes. None of it is known to break, so it
+/// refuses nothing.
+///
+/// @param runtimesGo names of the nodes that get a new containerd
+public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimesGo) {
+  /// The oldest of kubeadm's own list, which has only kernels with long support.
+  private static final Minor KERNEL = new Minor(5, 4);
+
+  private static final Minor KERNEL_SINCE = new Minor(1, 35);
+
+  /// What containerd's makers name for Kubernetes 1.36 and newer, and for those before.
+  private static final Minor CONTAINERD_2_SINCE = new Minor(1, 36);
+
+  private static final Minor CONTAINERD_2 = new Minor(2, 2);
+  private static final Minor CONTAINERD_1 = new Minor(1, 7);
+  private static final Pattern NUMBERS = Pattern.compile("(?:containerd://)?(\\d+\\.\\d+)\\..*");
+
+  /// @param tested by its own minor version, the newest Kubernetes that its makers test it with
+  private record Network(String name, Pattern image, TreeMap<Minor, Minor> tested) {
+    Network(String name, String image, String... pairs) {
+      this(name, Pattern.compile(".*" + image + ":v(\\d+\\.\\d+)\\..*"), new TreeMap<>());
+      for (int i = 0; i < pairs.length; i += 2) {
+        tested.put(Minor.parse(pairs[i]).orElseThrow(), Minor.parse(pairs[i + 1]).orElseThrow());
+      }
+    }
+  }
+
+  /// From the pages "System requirements" of Calico and "Kubernetes Compatibility" of Cilium.
+  private static final List<Network> NETWORKS =
+      List.of(
+          new Network(
+              "Calico",
+              "calico/node",
+              "3.29",
+              "1.32",
+              "3.30",
+              "1.35",
+              "3.31",
+              "1.35",
+              "3.32",
+              "1.36"),
+          new Network("Cilium", "cilium/cilium", "1.15", "1.29", "1.18", "1.33"));
+
+  public List<Note> notes() {
+    return Stream.of(network(), storage(), kernels(), containerd(), authority())
+        .flatMap(Optional::stream)
+        .map(Note::new)
+        .toList();
+  }
+
+  private Optional<String> network() {
+    String look = "look whether it supports Kubernetes " + target;
+    for (Network network : NETWORKS) {
+      Optional<Minor> runs =
+          found.state().daemonSets().stream()
+              .flatMap(set -> set.images().stream())
+              .flatMap(image -> minor(network.image(), image).stream())
+              .min(Minor::compareTo);
+      if (runs.isPresent()) {
+        String stays = network.name() + " " + runs.get() + " stays at its version";
+        // An older one was tested with no newer Kubernetes than its successor.
+        return Optional.ofNullable(network.tested().ceilingEntry(runs.get()))
+            .filter(known -> known.getValue().compareTo(target) < 0)
+            .map(known ->
+                "%s, and its makers test it with no Kubernetes newer than %s: upgrade it first"
+                    .formatted(stays, known.getValue()))
+            .or(() ->
+                network.tested().containsKey(runs.get())
+                    ? Optional.empty()
+                    : Optional.of(stays + "; " + look));
+      }
+    }
+    return Optional.of("the pod network stays at its version; " + look);
+  }
+
+  private static Optional<Minor> minor(Pattern pattern, String text) {
+    Matcher found = pattern.matcher(text);
+    return found.matches() ? Minor.parse(found.group(1)) : Optional.empty();
+  }
+
+  private Optional<String> storage() {
+    return Optional.of(found.surroundings().storageDrivers())
+        .filter(drivers -> !drivers.isEmpty())
+        .map(drivers ->
+            "look whether these storage drivers support Kubernetes %s: %s"
+                .formatted(target, Many.names(drivers)));
+  }
+
+  private Optional<String> kernels() {
+    return named(
+            found.state().nodes().stream()
+                .filter(node -> target.compareTo(KERNEL_SINCE) >= 0)
+                .filter(node -> isOlder(node.kernel(), KERNEL)))
+        .map(nodes ->
+            "kubeadm %s supports no kernel older than %s, unless its distribution does: %s"
+                .formatted(target, KERNEL, nodes));
+  }
+
+  private Optional<String> containerd() {
+    Minor least = target.compareTo(CONTAINERD_2_SINCE) < 0 ? CONTAINERD_1 : CONTAINERD_2;
+    return named(
+            found.state().nodes().stream()
+                .filter(node -> !runtimesGo.contains(node.name()))
+                .filter(node -> isOlder(node.containerRuntime(), least)))
+        .map(nodes ->
+            "containerd's makers test none older than %s with Kubernetes %s, and these keep one: %s"
+                .formatted(least, target, nodes));
+  }
+
+  private static boolean isOlder(String version, Minor least) {
+    return minor(NUMBERS, version).filter(it -> it.compareTo(least) < 0).isPresent();
+  }
+
+  private static Optional<String> named(Stream<Node> nodes) {
+    return Optional.of(nodes.map(Node::name).toList()).filter(it -> !it.isEmpty()).map(Many::names);
+  }
+
+  private Optional<String> authority() {
+    return found
+        .surroundings()
+        .caEnds()
+        .map(day ->
+            "the cluster's CA ends on %s, and with it the certificates that the upgrade renews"
+                .formatted(day));
+  }
+}

@@ -1,0 +1,74 @@
+package io.kubegraft.release;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Fetches companions to a folder: programs from their makers' releases on GitHub, images from
+/// Kubernetes' registry. What is there already, and whole, stays as it is.
+public record CompanionFetch(
+    ReleaseSite github, ReleaseSite registry, CompanionFolder folder, Fetch.Watcher watcher) {
+  /// @return whether it is new
+  /// @throws TroubleException if it can't be had
+  public boolean fetch(CompanionFile wanted, Architecture architecture) {
+    Path file = folder.path(wanted, architecture);
+    Path name = folder.root().relativize(file);
+    try {
+      Optional<StoredCompanion> there = folder.stored(wanted, architecture);
+      if (there.isPresent() && Sha256.of(file).equals(there.get().sha256())) {
+        return false;
+      }
+      folder.reopen(file);
+      if (wanted.isImage()) {
+        new RegistryImage(registry, repository(wanted.companion()), wanted.tag(), architecture)
+            .save(file, name, watcher);
+      } else {
+        programs(wanted, architecture, file, name);
+      }
+      folder.complete(file, Sha256.of(file));
+      watcher.fetched(name, Files.size(file));
+      return true;
+    } catch (IOException e) {
+      throw new TroubleException(new Trouble.Unwritten(file, e));
+    }
+  }
+
+  /// In other registries than Kubernetes' own, Kubespray and kubeadm look for CoreDNS one level up.
+  private String repository(Companion companion) {
+    return companion == Companion.COREDNS && registry.base().getHost().equals(Sites.REGISTRY)
+        ? "coredns/coredns"
+        : companion.toString();
+  }
+
+  /// @param sums the file that has the checksum of the other, among others or alone
+  private record Published(String project, String file, String sums) {}
+
+  private static Published published(CompanionFile wanted, Architecture architecture) {
+    Version version = wanted.version();
+    return switch (wanted.companion()) {
+      case ETCD ->
+          new Published(
+              "etcd-io/etcd",
+              "etcd-%s-linux-%s.tar.gz".formatted(version, architecture),
+              "SHA256SUMS");
+      case CONTAINERD -> {
+        String file = "containerd-%s-linux-%s.tar.gz".formatted(version.numbers(), architecture);
+        yield new Published("containerd/containerd", file, file + ".sha256sum");
+      }
+      case RUNC -> new Published("opencontainers/runc", "runc." + architecture, "runc.sha256sum");
+      case COREDNS -> throw new IllegalArgumentException("CoreDNS runs from its image");
+    };
+  }
+
+  private void programs(CompanionFile wanted, Architecture architecture, Path file, Path name) {
+    Published published = published(wanted, architecture);
+    String release = published.project() + "/releases/download/" + wanted.version() + "/";
+    URI address = github.under(release + published.file());
+    Sha256 sum = github.checksum(github.under(release + published.sums()), published.file());
+    long size = github.size(address).orElse(0);
+    new Download(github, address, sum, file)
+        .run(here -> watcher.arrived(name, here, size), why -> watcher.brokeOff(name, why));
+  }
+}

@@ -1,0 +1,56 @@
+package io.kubegraft.release;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/// Where companions lie in a folder of releases: `etcd/linux-amd64/etcd-v3.6.16.tar.gz`. Its
+/// checksum is beside each, in `NAME.sha256`. That is written last: without it a file is not
+/// complete.
+public record CompanionFolder(Path root) {
+  private static final int LONGEST_SUM = 4096;
+
+  /// From the root of such a folder.
+  public static String place(CompanionFile file, Architecture architecture) {
+    return file.companion() + "/linux-" + architecture + "/" + file.fileName();
+  }
+
+  Path path(CompanionFile file, Architecture architecture) {
+    return root.resolve(place(file, architecture));
+  }
+
+  private static Path sumOf(Path file) {
+    return file.resolveSibling(file.getFileName() + ".sha256");
+  }
+
+  /// Empty unless it is there and has a checksum.
+  public Optional<StoredCompanion> stored(CompanionFile file, Architecture architecture)
+      throws IOException {
+    Path path = path(file, architecture);
+    if (!Files.isRegularFile(path) || !Files.isRegularFile(sumOf(path))) {
+      return Optional.empty();
+    }
+    long size = Files.size(path);
+    try (InputStream in = Files.newInputStream(sumOf(path))) {
+      return Sha256.listed(
+              new String(in.readNBytes(LONGEST_SUM), StandardCharsets.ISO_8859_1), file.fileName())
+          .map(sum -> new StoredCompanion(file, architecture, path, sum, size));
+    }
+  }
+
+  /// From now on the file is not complete, whatever happens to it.
+  void reopen(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.deleteIfExists(sumOf(file));
+  }
+
+  void complete(Path file, Sha256 sum) throws IOException {
+    Path begun = Download.begun(sumOf(file));
+    Files.writeString(begun, sum + "  " + file.getFileName() + "\n");
+    Files.move(begun, sumOf(file), StandardCopyOption.ATOMIC_MOVE);
+  }
+}

@@ -1,0 +1,35 @@
+# shellcheck shell=sh
+# Programs take the place of others, each whole or not at all. What was replaced last is kept.
+replaced=/var/lib/kubegraft/replaced
+# put NEW PLACE: with the owner and mode of the one that is there.
+put() {
+  cp "$1" "$2.kubegraft"
+  if [ -e "$2" ]; then
+    chown "$(stat -c %u:%g "$2")" "$2.kubegraft"
+    chmod "$(stat -c %a "$2")" "$2.kubegraft"
+  else
+    chmod 0755 "$2.kubegraft"
+  fi
+  sync "$2.kubegraft" 2>/dev/null || sync
+  mv -f "$2.kubegraft" "$2"
+}
+# replace NEW PLACE: done once more, it keeps the program that ran before.
+replace() {
+  real=$(readlink -f "$2")
+  ! cmp -s "$1" "$real" || return 0
+  mkdir -p "$replaced"
+  if [ -e "$real" ]; then
+    cp -p "$real" "$replaced/.part"
+    mv -f "$replaced/.part" "$replaced/${2##*/}"
+  else
+    rm -f "$replaced/${2##*/}"
+  fi
+  put "$1" "$real"
+}
+# restore PLACE
+restore() { [ ! -e "$replaced/${1##*/}" ] || put "$replaced/${1##*/}" "$(readlink -f "$1")"; }
+# unpack ARCHIVE: prints the folder that has its files.
+unpack() {
+  rm -rf "${1%.tar.gz}"
+  mkdir "${1%.tar.gz}" && tar -C "${1%.tar.gz}" -xzf "$1" && echo "${1%.tar.gz}"/*
+}

@@ -1,0 +1,15 @@
+# shellcheck shell=sh
+# Where this host has containerd and runc. Each prints a path, or nothing.
+PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
+containerd_program() {
+  systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1
+}
+containerd_config() {
+  named=$(systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=.* \(--config\|-c\)[ =]\(\/[^ ]*\).*/\2/p' | tail -n 1)
+  echo "${named:-/etc/containerd/config.toml}"
+}
+runc_program() {
+  named=$(sed -n 's/^ *[Bb]inaryName *= *["'\'']\(\/[^"'\'']*\/runc\)["'\''].*/\1/p' "$(containerd_config)" 2>/dev/null | head -n 1)
+  echo "${named:-$(command -v runc)}"
+}
+runc_version() { "$1" --version 2>/dev/null | sed -n 's/^runc version //p'; }

@@ -1,0 +1,59 @@
+package io.kubegraft.graft.controlplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.plan.step.CompanionAction;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class DnsUpgradeTest extends AgainstFakeApi {
+  private static final String DEPLOYMENT =
+      "/apis/apps/v1/namespaces/kube-system/deployments/coredns";
+  private static final String CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+  private static final String OLD = "registry.k8s.io/coredns/coredns:v1.12.4";
+  private static final String NEW = "registry.k8s.io/coredns/coredns:v1.14.6";
+
+  /// @param updated how many of its two pods ever get the image of the Deployment
+  private static DnsUpgrade upgrade(int updated) {
+    fake.put(
+        CONFIG,
+        """
+        {"kind": "ConfigMap", "apiVersion": "v1", "metadata": {"name": "kubeadm-config"},
+         "data": {"ClusterConfiguration": "dns:\\n  imageTag: v1.12.4\\n"}}
+        """);
+    fake.put(
+        DEPLOYMENT,
+        """
+        {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns"},
+         "spec": {"replicas": 2, "template": {"spec": {"containers": [{"image": "%s"}]}}},
+         "status": {"replicas": 2, "updatedReplicas": %d, "availableReplicas": 2}}
+        """
+            .formatted(OLD, updated));
+    return new DnsUpgrade(
+        api, new CompanionAction.Dns("v1.36.3", "v1.14.6", NEW, OLD), Duration.ofMillis(200));
+  }
+
+  @Test
+  void kubeadmsOwnRecordOfTheVersionFollows() {
+    DnsUpgrade upgrade = upgrade(2);
+    assertThat(upgrade.check()).isFalse();
+
+    upgrade.act((_, _, _) -> {});
+
+    assertThat(upgrade.check()).isTrue();
+    assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.14.6");
+  }
+
+  @Test
+  void whereNewPodsDoNotGetReadyTheOldImageComesBack() {
+    assertThatThrownBy(() -> upgrade(1).act((_, _, _) -> {}))
+        .hasMessageContaining("CoreDNS v1.14.6 did not get ready");
+
+    assertThat(fake.get(DEPLOYMENT).toString()).contains(OLD);
+    assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.12.4");
+  }
+}

@@ -1,0 +1,31 @@
+package io.kubegraft.plan;
+
+import io.kubegraft.run.Forecast;
+import io.kubegraft.run.PastTimes;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/// How long an upgrade of many workers takes, for bench/upgrade: kubegraft's own plan, played with
+/// the times that such steps took in real runs.
+public final class ManyUpgraded {
+  private ManyUpgraded() {}
+
+  /// @param args the folder of runs, then pairs such as `100/10`: workers, and how many at once
+  public static void main(String[] args) {
+    PastTimes past = PastTimes.in(Path.of(args[0]));
+    for (int i = 1; i < args.length; i++) {
+      String[] numbers = args[i].split("/", 2);
+      UpgradeWorld world =
+          new UpgradeWorld("v1.35.4", Integer.parseInt(numbers[0]))
+              .has("v1.36.3")
+              .withOldCompanions();
+      world.etcd.replaceAll((_, _) -> "3.6.16");
+      world.atOnce = Integer.parseInt(numbers[1]);
+      System.out.printf(
+          "%5s workers, %s at once: %d min%n",
+          numbers[0],
+          numbers[1],
+          new Forecast(world.plan("1.36"), past).left(Instant.EPOCH).orElseThrow().toMinutes());
+    }
+  }
+}

@@ -1,0 +1,240 @@
+package io.kubegraft.plan;
+
+import static io.kubegraft.plan.Plans.assertRefused;
+import static io.kubegraft.plan.Plans.before;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.Installed;
+import io.kubegraft.cluster.MemberSetup;
+import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.release.Companion;
+import io.kubegraft.release.Companions;
+import io.kubegraft.release.Minor;
+import io.kubegraft.run.PastTimes;
+import io.kubegraft.session.Forecasts;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.text.Look;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// When etcd, containerd, runc and CoreDNS go along, and what is said where they don't.
+class UpgradeCompanionsTest {
+  private final UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3").withOldCompanions();
+
+  private static List<String> changes(Plan plan, Companion companion) {
+    return plan.steps().stream()
+        .filter(step -> step.action() instanceof CompanionAction it && it.companion() == companion)
+        .map(step -> step.host() + " " + ((CompanionAction) step.action()).to())
+        .toList();
+  }
+
+  private static String notes(Plan plan) {
+    return plan.notes().stream().map(Note::text).collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void etcdTakesItsVersionsMemberByMemberEachAfterASnapshotAndBeforeTheControlPlanes() {
+    Plan plan = world.plan("1.36");
+
+    assertThat(changes(plan, Companion.ETCD))
+        .containsExactly(
+            "cp-1 v3.5.35",
+            "cp-2 v3.5.35",
+            "cp-3 v3.5.35",
+            "cp-1 v3.6.16",
+            "cp-2 v3.6.16",
+            "cp-3 v3.6.16");
+    assertThat(before(plan, "new-etcd/cp-1")).contains("snapshot/cp-1", "programs/cp-3");
+    assertThat(before(plan, "new-etcd/cp-3")).contains("new-etcd/cp-2");
+    assertThat(Plans.step(plan, "snapshot/cp-1/2").after()).containsExactly("new-etcd/cp-3");
+    assertThat(before(plan, "new-etcd/cp-1/2"))
+        .contains("snapshot/cp-1/2", "etcd-v2-off/cp-1", "etcd-v2-off/cp-3");
+    assertThat(before(plan, "control-plane/cp-2")).contains("new-etcd/cp-3/2");
+  }
+
+  @Test
+  void theRuntimeAndTheKubeletShareOneDrain() {
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps().stream().filter(step -> step.host().equals("w-2")).map(Step::id))
+        .containsSubsequence(
+            "drain/w-2", "new-runc/w-2", "new-containerd/w-2", "new-kubelet/w-2", "uncordon/w-2")
+        .doesNotContain("drain/w-2/2");
+    assertThat(before(plan, "new-kubelet/w-2")).contains("new-containerd/w-2", "new-runc/w-2");
+  }
+
+  @Test
+  void coreDnsGoesAfterTheControlPlanesWhenEveryNodeHasItsImage() {
+    Plan plan = world.plan("1.36");
+
+    assertThat(before(plan, "new-coredns/cp-1")).contains("control-plane/cp-1", "images/w-3");
+    assertThat(Plans.action(plan, "images/w-3").inWords()).contains("2 images");
+    assertThat(before(plan, "cordon/cp-2")).contains("new-coredns/cp-1");
+  }
+
+  @Test
+  void aPatchReleaseAndKeepChangeNoneOfThem() {
+    assertThat(world.has("v1.35.9").plan("1.35").steps())
+        .isNotEmpty()
+        .noneMatch(step -> step.action() instanceof CompanionAction);
+
+    world.etcd.replaceAll((_, _) -> "3.5.24");
+    world.wanted = new Companions(Set.of(Companion.values()), Map.of());
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps())
+        .isNotEmpty()
+        .noneMatch(step -> step.action() instanceof CompanionAction);
+    assertThat(notes(plan)).contains("containerd's makers test none older than 2.2");
+  }
+
+  @Test
+  void anEtcdThatIsKeptAndTooOldForTheNewVersionIsNamedBefore() {
+    world.wanted = new Companions(Set.of(Companion.ETCD), Map.of());
+
+    assertRefused(world.plan("1.36"), "needs etcd 3.5.24 or newer, and these members are older");
+  }
+
+  @Test
+  void whereKubeadmRunsEtcdItGetsAnImage() {
+    world.cluster.endpoints = List.of();
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(Plans.action(plan, "new-etcd/cp-2/2"))
+        .isInstanceOfSatisfying(
+            CompanionAction.Member.class,
+            member -> assertThat(member.source()).isEqualTo("registry.k8s.io/etcd:3.6.16-0"));
+    assertThat(notes(plan)).contains("etcd.local.imageTag");
+  }
+
+  @Test
+  void noMemberIsTouchedUnlessAllCanGoAlong() {
+    world.members.put(
+        "cp-3",
+        new MemberSetup("amd64", Optional.of("is from the package etcd-server"), 1 << 30, false));
+
+    Plan plan = world.plan("1.36");
+
+    assertRefused(plan, "can't upgrade etcd on cp-3: it is from the package etcd-server");
+    assertThat(plan.refusals().getFirst().next().inWords(Operator.unknown()))
+        .contains("--keep etcd");
+  }
+
+  @Test
+  void whatTheFolderLacksIsNamedWithTheCommandThatFetchesIt() {
+    world.companions.removeIf(stored -> stored.file().companion() == Companion.CONTAINERD);
+
+    Plan plan = world.plan("1.36");
+
+    assertRefused(plan, "not in releases: containerd v2.3.8");
+    assertThat(plan.refusals().getFirst().next().inWords(Operator.unknown()))
+        .contains("kubegraft fetch 1.36 --into releases --arch amd64", "--keep containerd");
+  }
+
+  @Test
+  void aDamagedArchiveIsRefused() {
+    world.damaged.add("releases/etcd/linux-amd64/etcd-v3.6.16.tar.gz");
+
+    assertRefused(world.plan("1.36"), "etcd-v3.6.16.tar.gz");
+  }
+
+  @Test
+  void aContainerdOfAPackageOrBesideAnOldGlibcStaysAndTheKubeletGoesOn() {
+    world.setup("w-1").containerd = new Installed("1.7.23", Optional.of("containerd.io"));
+    world.setup("w-2").glibc = "2.31";
+    world.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(changes(plan, Companion.CONTAINERD))
+        .hasSize(4)
+        .noneMatch(it -> it.matches("w-[12] .*"));
+    assertThat(plan.leftOut()).isEmpty();
+    assertThat(notes(plan))
+        .contains(
+            "containerd stays at its version on w-1: it is from the package containerd.io",
+            "on w-2: v2.3.8 needs glibc 2.34");
+  }
+
+  @Test
+  void aCoreDnsThatSomebodyElseManagesIsLeftToThem() {
+    world.dns =
+        Optional.of(new Surroundings.Dns(List.of(UpgradeWorld.OLD_DNS), Optional.of("Helm")));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(changes(plan, Companion.COREDNS)).isEmpty();
+    assertThat(notes(plan)).contains("CoreDNS stays at its version: Helm manages it");
+  }
+
+  @Test
+  void aRolloutOfCoreDnsThatWasCutOffIsGoneOnWithAndKnowsItsWayBack() {
+    String both = UpgradeWorld.OLD_DNS.replace("v1.11.3", "v1.14.6");
+    world.dns =
+        Optional.of(new Surroundings.Dns(List.of(both, UpgradeWorld.OLD_DNS), Optional.empty()));
+
+    assertThat(Plans.action(world.plan("1.36"), "new-coredns/cp-1"))
+        .isEqualTo(new CompanionAction.Dns("v1.36.3", "v1.14.6", both, UpgradeWorld.OLD_DNS));
+  }
+
+  @Test
+  void theFirstUpgradeFromAMachineHasAnExpectedTimeToo() {
+    world.check = Optional.of("true");
+    Plan plan = world.plan("1.36");
+
+    assertThat(PlanText.render(plan, Look.plain(), Forecasts.expected(plan, PastTimes.none())))
+        .containsPattern("Time: +about \\d+ min.* if steps are as quick");
+  }
+
+  @Test
+  void kubesprayIsToldWhatRunsAfterwards() {
+    assertThat(notes(world.plan("1.36")))
+        .contains(
+            "kube_version: 1.36.3, etcd_version: 3.6.16, coredns_version: 1.14.6, runc_version:"
+                + " 1.4.3, containerd_version: 2.3.8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "quay.io/calico/node:v3.28.1 | Calico 3.28 stays at its version, and its makers test it with no Kubernetes newer than 1.32",
+        "quay.io/cilium/cilium:v1.18.6@sha256:ab | Cilium 1.18 stays at its version, and its makers test",
+        "quay.io/cilium/cilium:v1.20.1 | Cilium 1.20 stays at its version; look whether it supports Kubernetes 1.36",
+        "docker.io/flannel/flannel:v0.28.4 | the pod network stays at its version; look whether"
+      })
+  void aPodNetworkThatIsNotKnownToFitIsNamed(String image, String said) {
+    world.cluster.daemonSets.add(Clusters.daemonSet("network", image));
+
+    assertThat(notes(world.plan("1.36"))).contains(said);
+  }
+
+  @Test
+  void aPodNetworkThatFitsIsNotSpokenOf() {
+    world.cluster.daemonSets.add(Clusters.daemonSet("network", "quay.io/calico/node:v3.32.1"));
+
+    assertThat(notes(world.plan("1.36"))).doesNotContain("Calico", "pod network");
+  }
+
+  @Test
+  void storageDriversOldKernelsAndACaThatEndsAreNamed() {
+    world.drivers.add("rbd.csi.ceph.com");
+    world.kernel = "4.18.0-553.el8_10.x86_64";
+    world.caEnds = Optional.of(LocalDate.of(2027, 3, 1));
+
+    assertThat(notes(world.plan("1.36")))
+        .contains("rbd.csi.ceph.com", "no kernel older than 5.4", "CA ends on 2027-03-01");
+  }
+}
