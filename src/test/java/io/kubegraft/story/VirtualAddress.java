@@ -12,14 +12,17 @@ final class VirtualAddress implements AutoCloseable {
   static final String ADDRESS = "10.200.70.10";
   static final String ENDPOINT = ADDRESS + ":8443";
 
-  /// An hour at the most.
+  /// What everybody may read, and what comes from etcd. Not /readyz: that says no when etcd takes
+  /// two seconds, and on a busy machine being slow is no failure. An hour at the most.
   private static final String ASK =
       """
       n=0
       while [ $n -lt 36000 ]; do
         n=$((n + 1))
-        said=$(curl --silent --insecure --max-time 3 --retry 1 --retry-all-errors --retry-delay 0 https://%s/readyz) &&
-          [ "$said" = ok ] && echo ok || echo "$(date -u +%%T) failed: $said"
+        said=$(curl --silent --show-error --fail --insecure --connect-timeout 3 --max-time 10 \\
+          --retry 1 --retry-all-errors --retry-delay 0 --output /dev/null \\
+          https://%s/api/v1/namespaces/kube-public/configmaps/cluster-info 2>&1) &&
+          echo ok || echo "$(date -u +%%T) failed:" $said
         sleep 0.1
       done
       """
@@ -51,6 +54,6 @@ final class VirtualAddress implements AutoCloseable {
     client.await(Duration.ofSeconds(10));
     List<String> answers = answers();
     System.out.printf("asked at the virtual address: %d times%n", answers.size());
-    assertThat(answers).allMatch("ok"::equals);
+    assertThat(answers.stream().filter(answer -> !answer.equals("ok"))).as("failures").isEmpty();
   }
 }
