@@ -111,6 +111,12 @@ final class Lab {
     ofKubeadm = true;
   }
 
+  /// Another starting cluster, of an older Kubernetes.
+  void ofEra(String minor, boolean byKubeadm) {
+    up("--kubernetes", minor, "--made-by", byKubeadm ? "kubeadm" : "kubespray");
+    ofKubeadm = byKubeadm;
+  }
+
   /// The usual one again, and near.
   void usual() {
     up();

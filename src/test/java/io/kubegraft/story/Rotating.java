@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Of the stories that would take too long together, those whose turn it is. A class is told whole,
 /// because its stories follow from one another; of a class that is in no group, two stories are
-/// told. Turns follow the days: every story is told within seven of them.
+/// told. Turns follow the days: every story is told within two weeks.
 ///
 /// `-Dkubegraft.stories=all` tells all of them, and `-Dkubegraft.stories=N` those of turn N.
 final class Rotating implements ExecutionCondition {
@@ -27,41 +27,41 @@ final class Rotating implements ExecutionCondition {
     }
   }
 
-  /// Those of the first take ten minutes each, and more.
+  /// Those of the first take ten minutes each, and more. One of each group is told in a turn: on a
+  /// machine that must build the lab first, more would not end in time.
   static final List<Group> CLASSES =
       List.of(
           new Group(
               1,
               List.of(
+                  "AbsentHostsIT",
+                  "BehindKeepalivedIT",
                   "CutOffLearnersIT",
+                  "CutOffRunsIT",
+                  "EtcdServiceUpgradeIT",
+                  "GrowAllAtOnceIT$ThenItIsUpgraded",
+                  "GrowAllAtOnceIT$ThenItShrinks",
+                  "GrowAllAtOnceIT$ThenTheQuorumIsLost",
                   "GrowFaultsIT",
                   "GrowInStepsIT",
                   "KilledEverywhereIT",
-                  "GrowAllAtOnceIT$ThenTheQuorumIsLost",
-                  "GrowAllAtOnceIT$ThenItShrinks",
+                  "KubeadmUpgradeIT",
+                  "OtherClustersIT",
                   "ReplaceIT")),
           new Group(
               1,
-              List.of(
-                  "AbsentHostsIT",
-                  "BehindKeepalivedIT",
-                  "CutOffRunsIT",
-                  "DataLostIT",
-                  "FromADeskIT",
-                  "OtherClustersIT",
-                  "UnlikeMachinesIT")),
-          new Group(
-              2,
               List.of(
                   "AdvisedReadsIT",
                   "BadHostsIT",
                   "BlockedPodsIT",
                   "CheckAndTrustIT",
                   "CloudDonorIT",
+                  "DataLostIT",
                   "ExistingContainerdIT",
-                  "GrowAllAtOnceIT$ThenItIsUpgraded",
+                  "FromADeskIT",
                   "GrowAllAtOnceIT$ThenOneIsDown",
-                  "TwoWorkersIT")));
+                  "TwoWorkersIT",
+                  "UnlikeMachinesIT")));
 
   static Stream<String> classes() {
     return CLASSES.stream().flatMap(group -> group.stories().stream());

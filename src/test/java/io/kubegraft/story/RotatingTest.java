@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RotatingTest {
-  private static final int DAYS = 7;
+  private static final int DAYS = 14;
 
   static Stream<Rotating.Group> groups() {
     return Stream.concat(
@@ -23,7 +23,7 @@ class RotatingTest {
 
   @ParameterizedTest
   @MethodSource("groups")
-  void eachTurnTellsAsManyAsItMayAndEveryStoryIsToldWithinSevenDays(Rotating.Group group) {
+  void eachTurnTellsAsManyAsItMayAndEveryStoryIsToldWithinTwoWeeks(Rotating.Group group) {
     for (long first = 20_000; first < 20_010; first++) {
       Set<String> told = new TreeSet<>();
       for (long turn = first; turn < first + DAYS; turn++) {

@@ -114,7 +114,15 @@ abstract class Upgraded {
 
     assertThat(kills.kinds())
         .contains(
-            "release", "programs", "snapshot", "control-plane", "drain", "new-kubelet", "uncordon");
+            "release",
+            "programs",
+            "snapshot",
+            "control-plane",
+            "new-coredns",
+            "drain",
+            "new-containerd",
+            "new-kubelet",
+            "uncordon");
     assertThat(lab.kubectl("get", "configmap", stored, "-o", "jsonpath={.data.written}"))
         .isEqualTo("before");
   }
@@ -174,6 +182,10 @@ abstract class Upgraded {
                 "-o",
                 "jsonpath={range .items[*]}{.spec.containers[0].image}{\"\\n\"}{end}"))
         .matches("(registry\\.k8s\\.io/kube-[a-z-]+:v1\\.36\\.\\d+\\n){9}");
+    assertThat(lab.kubectl("get", "nodes", "-o", "jsonpath={..containerRuntimeVersion}"))
+        .matches("(containerd://2\\.3\\.\\d+ ?){6}");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "deployment", "coredns", "-o", "wide"))
+        .contains("coredns:v1.14.");
     LocalProgram.Ended again = new Kubegraft(lab, state).run(upgrade());
     assertThat(again.exit()).as("%s", again).isEqualTo(0);
     assertThat(again.out()).contains("No changes").contains("Kubernetes v1.36");

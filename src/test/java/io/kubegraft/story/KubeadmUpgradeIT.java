@@ -1,0 +1,62 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A cluster of a plain `kubeadm init`: programs from packages, and etcd in pods.
+@ExtendWith({Rotating.class, OnLab.class})
+class KubeadmUpgradeIT extends UpgradeWithEtcd {
+  @Test
+  void aClusterOfKubeadmWithPackagesArrivesAndTakesAControlPlaneAfterwards(Lab lab) {
+    lab.ofEra(FROM, true);
+    Kubegraft kubegraft = new Kubegraft(lab, here);
+    String inventory = inventory(THREE);
+    kubegraft
+        .run("endpoint", "k8s-api.local:6443", "--local-proxy", "--yes", "-i", inventory)
+        .mustBeOk();
+    kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
+    lab.spreadImages();
+    if (hasCgroup1(lab)) {
+      assertThat(kubegraft.run(upgrade(inventory)).oneLine())
+          .contains("edit configmap kubelet-config");
+      lab.must(
+          Lab.CONTROL_PLANE,
+          "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
+              + " kubectl -n kube-system edit configmap kubelet-config");
+    }
+    acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
+    String certificate = "sha256sum /etc/kubernetes/pki/etcd/peer.crt";
+    String before = lab.must("k8s-node2", certificate);
+    lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+
+    try (Oracle _ = new Oracle(lab)) {
+      Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
+      kills.until(upgrade(inventory));
+
+      assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
+    }
+
+    assertArrived(lab, kubegraft, inventory);
+    assertThat(lab.must("k8s-node2", certificate)).isNotEqualTo(before);
+    assertThat(lab.must("k8s-node4", "kubelet --version; pgrep -a kubelet"))
+        .contains("Kubernetes v1.35")
+        .doesNotContain("pod-infra-container-image");
+
+    String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
+    kubegraft.run("apply", "--accept-even", "--yes", "-i", four).mustBeOk();
+
+    assertThat(lab.must("k8s-node6", "kubelet --version; cat /etc/kubernetes/manifests/etcd.yaml"))
+        .contains("Kubernetes v1.35", "/etcd:3.6.");
+  }
+
+  private String inventory(List<String> controlPlanes) {
+    Path file = here.resolve(controlPlanes.size() + ".ini");
+    LocalProgram.write(
+        file, LabInventories.grown(controlPlanes, List.of(), List.of("k8s-node4", "k8s-node5")));
+    return file.toString();
+  }
+}
