@@ -282,7 +282,9 @@ class FetchCommandTest {
     try (OwnProgram first =
         OwnProgram.start(
             temporary,
-            List.of(),
+            // Whoever runs the tests in the background has SIGINT ignored, and so would the
+            // program.
+            List.of("env", "--default-signal=INT"),
             Map.of("HTTP_PROXY", "", "http_proxy", ""),
             Main.class,
             "fetch",

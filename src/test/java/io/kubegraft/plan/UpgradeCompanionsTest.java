@@ -120,6 +120,29 @@ class UpgradeCompanionsTest {
   }
 
   @Test
+  void aHostThatOnlyRunsEtcdGetsOnlyEtcd() {
+    world.spec =
+        Specs.of(
+            """
+            [kube_control_plane]
+            cp-[1:3]
+            [kube_node]
+            w-[1:3]
+            [etcd]
+            cp-[1:3]
+            store ip=10.200.70.99
+            """);
+    world.members.put("store", new MemberSetup("amd64", Optional.empty(), 1 << 30, false));
+    world.alone = Optional.of(99);
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps().stream().filter(step -> step.host().equals("store")).map(Step::id))
+        .containsExactly("programs/store", "new-etcd/store", "new-etcd/store/2");
+    assertThat(Plans.action(plan, "programs/store").inWords()).doesNotContain("kube");
+  }
+
+  @Test
   void noMemberIsTouchedUnlessAllCanGoAlong() {
     world.members.put(
         "cp-3",

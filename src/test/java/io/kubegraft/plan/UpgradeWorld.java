@@ -70,6 +70,10 @@ final class UpgradeWorld {
   Companions wanted = Companions.USUAL;
   Optional<Surroundings.Dns> dns = Optional.empty();
   Optional<LocalDate> caEnds = Optional.empty();
+
+  /// The end of the address of one more member, on a host that is no node.
+  Optional<Integer> alone = Optional.empty();
+
   boolean sharedAcceptsCgroup1;
   String kernel = "6.1.0-28-amd64";
   private final Map<String, Setup> setups = new HashMap<>();
@@ -98,7 +102,7 @@ final class UpgradeWorld {
 
   Optional<String> check = Optional.empty();
   String architecture = "amd64";
-  final ClusterSpec spec;
+  ClusterSpec spec;
 
   UpgradeWorld(String version) {
     this(version, WORKERS.size());
@@ -214,6 +218,7 @@ final class UpgradeWorld {
       cluster.etcdVersion = member.getValue();
       cluster.member("etcd-" + member.getKey(), last++);
     }
+    alone.ifPresent(address -> cluster.member("etcd-store", address));
     last = 21;
     for (String name : kubelets.keySet()) {
       Map<String, String> labels = new HashMap<>();

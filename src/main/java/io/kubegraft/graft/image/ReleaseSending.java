@@ -52,6 +52,10 @@ public final class ReleaseSending implements Work {
   }
 
   private List<ReleasedFile> missingImages() {
+    // A host that only runs etcd has no containerd to ask.
+    if (action.files().stream().allMatch(file -> file.image().isEmpty())) {
+      return List.of();
+    }
     Map<String, StoredImage> there = images.images();
     return action.files().stream()
         .filter(file ->

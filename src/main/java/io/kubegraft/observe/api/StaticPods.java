@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -73,12 +74,16 @@ public final class StaticPods {
 
   /// What is not as it shall be; empty if each runs, is ready, and is shown as it is.
   public Optional<String> missing(String node) {
-    Map<String, Pod> kubelets =
+    PodList known =
         client
             .getKubernetesSerialization()
-            .unmarshal(client.raw("/api/v1/nodes/" + node + "/proxy/pods"), PodList.class)
-            .getItems()
-            .stream()
+            .unmarshal(
+                Objects.requireNonNullElse(
+                    client.raw("/api/v1/nodes/" + node + "/proxy/pods"), "{}"),
+                PodList.class);
+    // A kubelet that has just started says "items": null.
+    Map<String, Pod> kubelets =
+        Objects.requireNonNullElse(known.getItems(), List.<Pod>of()).stream()
             .collect(Collectors.toMap(StaticPods::name, Function.identity(), (one, _) -> one));
     List<Pod> shown =
         client.pods().inAnyNamespace().withField("spec.nodeName", node).list().getItems().stream()

@@ -92,6 +92,14 @@ class KubeletUpgradeTest extends AgainstFakeApi {
   }
 
   @Test
+  void aKubeletThatKnowsNoPodYetIsUnderstood() {
+    runs("v1.36.3");
+    fake.put("/api/v1/nodes/node4/proxy/pods", "{\"kind\":\"PodList\",\"items\":null}");
+
+    assertThat(upgrade().check()).isTrue();
+  }
+
+  @Test
   void whereTheNewKubeletDoesNotComeUpTheOldOneRunsAgain() {
     runs("v1.35.4");
 
