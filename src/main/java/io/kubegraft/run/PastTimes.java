@@ -34,19 +34,19 @@ public record PastTimes(Map<String, Duration> byKind, int runs) {
 
   private static final Map<String, Integer> SECONDS_IN_THE_LAB =
       Map.ofEntries(
-          entry("release", 12),
+          entry("release", 15),
           entry("programs", 10),
-          entry("images", 10),
+          entry("images", 20),
           entry("snapshot", 1),
           entry("etcd-v2-off", 18),
-          entry("new-etcd", 18),
-          entry("control-plane", 40),
+          entry("new-etcd", 20),
+          entry("control-plane", 50),
           entry("new-coredns", 10),
           entry("cordon", 1),
           entry("drain", 7),
           entry("new-runc", 1),
-          entry("new-containerd", 3),
-          entry("new-kubelet", 12),
+          entry("new-containerd", 5),
+          entry("new-kubelet", 15),
           entry("uncordon", 2),
           entry("check", 0));
 
