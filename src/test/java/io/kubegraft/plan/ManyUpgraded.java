@@ -1,9 +1,11 @@
 package io.kubegraft.plan;
 
+import io.kubegraft.cluster.Installed;
 import io.kubegraft.run.Forecast;
 import io.kubegraft.run.PastTimes;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 
 /// How long an upgrade of many workers takes, for bench/upgrade: kubegraft's own plan, played with
 /// the times that such steps took in real runs.
@@ -19,7 +21,11 @@ public final class ManyUpgraded {
           new UpgradeWorld("v1.35.4", Integer.parseInt(numbers[0]))
               .has("v1.36.3")
               .withOldCompanions();
+      // As on the lab, where these two have their versions already.
       world.etcd.replaceAll((_, _) -> "3.6.16");
+      for (String host : world.kubelets.keySet()) {
+        world.setup(host).runc = new Installed("1.4.3", Optional.empty());
+      }
       world.atOnce = Integer.parseInt(numbers[1]);
       System.out.printf(
           "%5s workers, %s at once: %d min%n",
