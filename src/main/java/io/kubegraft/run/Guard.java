@@ -58,9 +58,7 @@ public final class Guard implements Consumer<Step> {
       return;
     }
     boolean all = !(step.action() instanceof Action.Join);
-    // What an upgrade that was killed has set going may still be restarting a server.
-    long end =
-        System.nanoTime() + patience.toNanos() * (step.action() instanceof UpgradeAction ? 6 : 1);
+    long end = System.nanoTime() + patience(step).toNanos();
     List<Trouble> troubles = vitals.troubles(all);
     while (!troubles.isEmpty() && System.nanoTime() < end) {
       try {
@@ -74,6 +72,11 @@ public final class Guard implements Consumer<Step> {
     if (!troubles.isEmpty()) {
       throw refusal(step, troubles);
     }
+  }
+
+  /// What an upgrade that was killed has set going may still be restarting a server.
+  Duration patience(Step step) {
+    return step.action() instanceof UpgradeAction ? patience.multipliedBy(6) : patience;
   }
 
   private static boolean isGuarded(Step step) {

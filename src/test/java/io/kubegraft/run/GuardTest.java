@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import java.time.Duration;
@@ -79,6 +81,20 @@ class GuardTest {
                 .accept(disrupting("promote/n2", MEMBERSHIP)))
         .doesNotThrowAnyException();
     assertThat(asked).hasSize(3);
+  }
+
+  @Test
+  void anUpgradeWaitsAMinuteForWhatAKilledRunHasRestarted() {
+    Step upgrade =
+        SmallPlans.disrupting(
+            "etcd-v2-off/n1",
+            new UpgradeAction.EndV2("v1.35.4", "1", "etcd1"),
+            new Disruption.Restarts("etcd", "n1"));
+    Guard guard = new Guard(this::vitals);
+
+    assertThat(guard.patience(upgrade)).isEqualTo(Duration.ofMinutes(1));
+    assertThat(guard.patience(disrupting("promote/n2", MEMBERSHIP)))
+        .isEqualTo(Duration.ofSeconds(10));
   }
 
   private Guard guard() {

@@ -131,7 +131,7 @@ public final class SmallPlans {
     return disrupting(id, new Action.StartRuntime("containerd.service"), disruption);
   }
 
-  private static Step disrupting(String id, Action action, Disruption disruption) {
+  static Step disrupting(String id, Action action, Disruption disruption) {
     return new Step(
         id, id.substring(id.indexOf('/') + 1), List.of(), disruption, "a test wants it", action);
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -7,7 +8,9 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Companion;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Gives the Deployment of CoreDNS another image, and nothing else. Its own strategy replaces the
 /// pods, so old ones serve until new ones are ready. If they don't get ready, the old image comes
@@ -17,7 +20,7 @@ public final class DnsUpgrade implements Work {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Next LOOK =
       Next.kubectl("-n kube-system describe deployment coredns")
-          .then(Next.applyWith("--keep coredns").as("leaves it as it is"));
+          .then(CompanionAction.keep(Companion.COREDNS));
 
   private final KubeApi api;
   private final CompanionAction.Dns action;
@@ -42,32 +45,19 @@ public final class DnsUpgrade implements Work {
   @Override
   public String act(Progress progress) {
     int ready = Math.max(1, api.coreDns().readyPods());
-    try {
-      rollOut(action.source(), ready, progress);
-    } catch (StepException e) {
-      if (e.code() != Code.UPGRADE) {
-        throw e;
-      }
-      throw new StepException(
-          Code.UPGRADE,
-          "CoreDNS %s did not get ready: %s\n%s"
-              .formatted(action.to(), e.getMessage(), back(ready, progress)),
-          LOOK,
-          e);
+    Optional<String> failed = rolledOut(action.source(), ready, progress);
+    if (failed.isEmpty()) {
+      return action.to();
     }
-    return action.to();
+    String back = Rollback.to(action.before(), () -> rolledOut(action.before(), ready, progress));
+    throw new StepException(
+        Code.UPGRADE,
+        "CoreDNS %s did not get ready: %s\n%s".formatted(action.to(), failed.get(), back),
+        LOOK);
   }
 
-  private String back(int ready, Progress progress) {
-    try {
-      rollOut(action.before(), ready, progress);
-      return action.before() + " runs again.";
-    } catch (StepException e) {
-      return action.before() + " was put back, and is not well either: " + e.getMessage();
-    }
-  }
-
-  private void rollOut(String image, int ready, Progress progress) {
+  /// @return why its pods are not ready
+  private Optional<String> rolledOut(String image, int ready, Progress progress) {
     api.configMaps()
         .changeClusterConfiguration(text -> {
           ClusterConfiguration configuration = ClusterConfiguration.of(text);
@@ -76,16 +66,13 @@ public final class DnsUpgrade implements Work {
               : text;
         });
     api.coreDns().setImage(image);
-    await(image, ready, progress);
-  }
-
-  private void await(String image, int ready, Progress progress) {
-    new Waiting(limit, PAUSE, progress)
-        .until(() -> api.coreDns().missing(image, ready), Code.UPGRADE, LOOK);
+    return new Waiting(limit, PAUSE, progress)
+        .inVain(() -> api.coreDns().missing(image, ready), LOOK);
   }
 
   @Override
   public void verify(Progress progress) {
-    await(action.source(), 1, progress);
+    new Waiting(limit, PAUSE, progress)
+        .until(() -> api.coreDns().missing(action.source(), 1), Code.UPGRADE, LOOK);
   }
 }

@@ -13,6 +13,9 @@ interface MemberProgram {
   /// @return why it did not start, if that is known at once
   Optional<String> change();
 
+  /// Why waiting for the last restart is of no use any more.
+  Optional<String> hopeless();
+
   /// Restarts it with the one that it had.
   void takeBack();
 

@@ -86,6 +86,15 @@ record MemberRestart(EtcdApi etcd, String id, String name, Consumer<Progress> se
     return runs.equals(version) ? Optional.empty() : Optional.of(name + " runs " + runs);
   }
 
+  /// @return why it has not come up with that version
+  Optional<String> absent(String version, MemberProgram program, Progress progress) {
+    return new Waiting(TO_START, PAUSE, progress)
+        .inVain(
+            () -> missing(version).filter(_ -> program.hopeless().isEmpty()),
+            program.look().thenApply())
+        .or(() -> program.hopeless().filter(_ -> missing(version).isPresent()));
+  }
+
   void await(String version, Next next, Progress progress) {
     new Waiting(TO_START, PAUSE, progress).until(() -> missing(version), Code.UPGRADE_ETCD, next);
   }

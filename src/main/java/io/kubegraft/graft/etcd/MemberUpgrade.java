@@ -2,6 +2,7 @@ package io.kubegraft.graft.etcd;
 
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -11,10 +12,10 @@ import io.kubegraft.plan.etcd.VersionRule;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Companion;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -124,12 +125,17 @@ public final class MemberUpgrade implements Work {
           Optional.of(action.name() + " still has requests of version 2 of the API in its log");
       case V2Store.Unknown(String why) ->
           Optional.of(host.name() + ": `etcdutl check v2store` failed: " + why);
-      case V2Store.HasKeys() -> throw V2Store.hasKeys(action.name());
+      case V2Store.HasKeys() ->
+          throw V2Store.hasKeys(
+              action.name(),
+              Next.words(
+                  "turn that API on for one member (ETCD_ENABLE_V2=true), restart it, and upgrade"
+                      + " again: that run shows how to list and delete them"));
     };
   }
 
   private static Next keep() {
-    return Next.applyWith("--keep etcd").as("leaves etcd as it is");
+    return CompanionAction.keep(Companion.ETCD);
   }
 
   private void await(String version, Progress progress) {
@@ -138,22 +144,14 @@ public final class MemberUpgrade implements Work {
 
   /// @return why it has not come up
   private Optional<String> absent(String version, Progress progress) {
-    try {
-      await(version, progress);
-      return Optional.empty();
-    } catch (StepException e) {
-      if (e.code() != Code.UPGRADE_ETCD) {
-        throw e;
-      }
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
+    return restart.absent(version, program, progress);
   }
 
   private StepException takenBack(String why, String before, Progress progress) {
-    String log = log();
+    String log = Rollback.log(program::log);
     return new StepException(
         Code.UPGRADE_ETCD,
-        "%s on %s did not come up as %s: %s\n%s\nThe log of the new one:\n%s"
+        "%s on %s did not come up as %s: %s\n%s%s"
             .formatted(action.name(), host.name(), action.to(), why, back(before, progress), log),
         program.look().thenApply().then(keep()));
   }
@@ -167,24 +165,12 @@ public final class MemberUpgrade implements Work {
       return "It keeps the new program: " + stays.get() + ".";
     }
     progress.at("the new etcd did not come up; the old one comes back");
-    Optional<String> failed;
-    try {
-      program.takeBack();
-      failed = absent(before, progress);
-    } catch (RemoteException e) {
-      failed = Optional.of(String.valueOf(e.getMessage()));
-    }
-    return failed
-        .map(why -> "etcd " + before + " was to come back, and is not well either: " + why)
-        .orElse("etcd " + before + " runs there again.");
-  }
-
-  private String log() {
-    try {
-      return program.log();
-    } catch (RemoteException e) {
-      return "it can't be read: " + e.getMessage();
-    }
+    return Rollback.to(
+        "etcd " + before,
+        () -> {
+          program.takeBack();
+          return absent(before, progress);
+        });
   }
 
   @Override

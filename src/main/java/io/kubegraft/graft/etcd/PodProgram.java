@@ -3,30 +3,52 @@ package io.kubegraft.graft.etcd;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Companion;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The image of the etcd that kubeadm runs. Nothing else of its manifest changes.
-///
-/// @param image the new one
-record PodProgram(Host host, String image) implements MemberProgram {
+final class PodProgram implements MemberProgram {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern IMAGE = Pattern.compile("(?m)^([ -]+image: *)\\S+$");
-  private static final String LOG = "tail -n %d /var/log/pods/kube-system_etcd-*/etcd/*.log";
+
+  /// A kubelet begins a file for each start.
+  private static final String LOGS = "/var/log/pods/kube-system_etcd-*/etcd/*.log";
+
+  /// The first may find a port or the database still held by the old one.
+  private static final int STARTS = 3;
 
   /// Not in the folder of manifests: a kubelet takes what lies there for a pod.
   private static final String NEXT = "/etc/kubernetes/kubegraft-etcd.next";
 
   private static final String OLD = "/var/lib/kubegraft/replaced/etcd.yaml";
   private static final String SCRIPT = "/var/lib/kubegraft/etcd-restart.sh";
+
+  private final Host host;
+  private final String image;
+
+  /// Names of its log files: those before the last restart, and those seen since.
+  private Set<String> earlier = Set.of();
+
+  private final Set<String> started = new HashSet<>();
+
+  /// @param image the new one
+  PodProgram(Host host, String image) {
+    this.host = host;
+    this.image = image;
+  }
 
   private String read(String path) {
     return host.read(path)
@@ -39,7 +61,7 @@ record PodProgram(Host host, String image) implements MemberProgram {
         Code.UPGRADE_ETCD,
         host.name() + ": " + what,
         Next.on(host.name(), "ls -l /etc/kubernetes/manifests")
-            .then(Next.applyWith("--keep etcd").as("leaves etcd as it is")));
+            .then(CompanionAction.keep(Companion.ETCD)));
   }
 
   @Override
@@ -62,6 +84,17 @@ record PodProgram(Host host, String image) implements MemberProgram {
   }
 
   @Override
+  public Optional<String> hopeless() {
+    started.addAll(logs());
+    started.removeAll(earlier);
+    return started.size() < STARTS ? Optional.empty() : Optional.of("it ends after each start");
+  }
+
+  private Set<String> logs() {
+    return host.run("ls -d " + LOGS, LIMIT).stdout().lines().collect(Collectors.toSet());
+  }
+
+  @Override
   public void takeBack() {
     restart(read(OLD));
   }
@@ -78,6 +111,8 @@ record PodProgram(Host host, String image) implements MemberProgram {
             .value("ETCD_CERT_FILE")
             .map(path -> path.replaceFirst("/[^/]*/[^/]*$", ""))
             .orElseThrow(() -> failure(EtcdEnv.POD + " has no --cert-file"));
+    earlier = logs();
+    started.clear();
     write(NEXT, manifest);
     write(SCRIPT, Processes.FIND + Script.beside(PodProgram.class, "pod-restart.sh"));
     host.must(
@@ -97,11 +132,18 @@ record PodProgram(Host host, String image) implements MemberProgram {
 
   @Override
   public String log() {
-    return host.run(LOG.formatted(8) + " 2>&1", LIMIT).stdout().strip();
+    return host.must(
+        // A flag that it does not know stands first, above a long help.
+        """
+        log=$(ls -t %s | while read -r f; do [ ! -s "$f" ] || echo "$f"; done | head -n 1)
+        { grep -m 2 -E '"level":"(fatal|panic)"|flag provided' "$log"; tail -n 5 "$log"; } | uniq
+        """
+            .formatted(LOGS),
+        LIMIT);
   }
 
   @Override
   public Next look() {
-    return Next.on(host.name(), LOG.formatted(50));
+    return Next.on(host.name(), "tail -n 50 " + LOGS);
   }
 }

@@ -28,7 +28,7 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
   /// In /run: gone at the next boot, whatever happens to kubegraft.
   private static final String ONCE = "/run/systemd/system/etcd.service.d/kubegraft-log";
 
-  private static final String RESTART =
+  static final String RESTART =
       """
       systemctl reset-failed etcd.service 2>/dev/null || :
       systemctl restart etcd.service
@@ -64,6 +64,12 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
         LIMIT);
     Output restarted = host.run(RESTART, LIMIT);
     return restarted.ok() ? Optional.empty() : Optional.of("etcd.service did not start");
+  }
+
+  /// systemd has said it at the start.
+  @Override
+  public Optional<String> hopeless() {
+    return Optional.empty();
   }
 
   @Override

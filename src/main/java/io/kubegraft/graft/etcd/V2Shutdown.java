@@ -17,6 +17,9 @@ import java.util.function.Consumer;
 /// check writes an entry to the log of all, at which an etcd 3.6 ends.
 public final class V2Shutdown implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final String ETCDCTL =
+      ". %s; ETCDCTL_API=2 etcdctl --endpoints $ETCD_ADVERTISE_CLIENT_URLS".formatted(EtcdEnv.PATH)
+          + " --ca-file $ETCD_TRUSTED_CA_FILE --cert-file $ETCD_CERT_FILE --key-file $ETCD_KEY_FILE";
 
   private final Host host;
   private final EtcdApi etcd;
@@ -45,19 +48,19 @@ public final class V2Shutdown implements Work {
   @Override
   public String act(Progress progress) {
     if (keys().orElse(0) > 0) {
-      throw V2Store.hasKeys(restart.name());
+      throw V2Store.hasKeys(
+          restart.name(),
+          Next.on(host.name(), ETCDCTL + " ls -r")
+              .as("lists them; with rm -r KEY in the place of ls -r it deletes one")
+              .thenApply());
     }
     String version = member().version();
     restart.prepare(_ -> Optional.empty(), progress);
     progress.at("restarting " + restart.name());
     host.must(
-        """
-        # restart etcd without version 2 of its API
-        set -e
-        sed -i '/^ETCD_ENABLE_V2=/d' %s
-        systemctl restart etcd.service
-        """
-            .formatted(EtcdEnv.PATH),
+        "# restart etcd without version 2 of its API\nset -e\nsed -i '/^ETCD_ENABLE_V2=/d' %s\n"
+                .formatted(EtcdEnv.PATH)
+            + ServiceProgram.RESTART,
         LIMIT);
     restart.await(version, look(), progress);
     restart.servers().accept(progress);

@@ -2,8 +2,10 @@ package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.EtcdKind;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Companion;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import java.time.Duration;
@@ -21,14 +23,14 @@ sealed interface V2Store {
 
   record Unknown(String why) implements V2Store {}
 
-  static StepException hasKeys(String member) {
+  /// @param next how they are found
+  static StepException hasKeys(String member, Next next) {
     return new StepException(
         Code.UPGRADE_ETCD,
         member
             + " has keys of version 2 of etcd's API, which etcd 3.6 does not have. Kubernetes stores"
             + " none there: they are another program's",
-        Next.words("find out whose they are (ETCDCTL_API=2 etcdctl ls -r), and delete them")
-            .then(Next.applyWith("--keep etcd").as("leaves etcd as it is")));
+        next.then(CompanionAction.keep(Companion.ETCD)));
   }
 
   static V2Store of(Host host) {

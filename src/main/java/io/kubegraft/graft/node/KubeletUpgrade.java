@@ -2,6 +2,7 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.step.ReplacedPrograms;
+import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -14,7 +15,6 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,6 +30,14 @@ public final class KubeletUpgrade implements Work {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_CHANGE = Duration.ofMinutes(2);
   private static final Duration TO_READ = Duration.ofSeconds(30);
+
+  /// systemd refuses to start a unit that has just failed too often, also with another program.
+  private static final String RESTART =
+      """
+      # restart the kubelet
+      systemctl reset-failed kubelet.service 2>/dev/null || :
+      systemctl restart kubelet.service
+      """;
 
   private final KubeApi api;
   private final Host host;
@@ -91,31 +99,27 @@ public final class KubeletUpgrade implements Work {
                 Shell.quote(UpgradeAction.folder(action.version())),
                 Shell.words(action.programs()),
                 Shell.words(action.pauseFlagIn())));
-    try {
-      await(action.version(), progress);
-    } catch (StepException e) {
-      if (e.code() != Code.UPGRADE) {
-        throw e;
-      }
-      String log = log();
-      progress.at("the new kubelet did not come up; the old one comes back");
-      change("restore \"$kubelet\"");
-      throw new StepException(
-          Code.UPGRADE,
-          e.getMessage() + "\n" + again(before, progress) + "\nThe log of the new one:\n" + log,
-          Next.on(host.name(), "journalctl -u kubelet -n 100").thenApply(),
-          e);
+    Optional<String> failed = restarted(action.version(), progress);
+    if (failed.isEmpty()) {
+      return before + " → " + action.version();
     }
-    return before + " → " + action.version();
+    String log = Rollback.log(() -> host.must(UnitLog.ofLastStart("kubelet", 10), TO_READ));
+    progress.at("the new kubelet did not come up; the old one comes back");
+    String back =
+        Rollback.to(
+            "kubelet " + before,
+            () -> {
+              change("restore \"$kubelet\"");
+              return restarted(before, progress);
+            });
+    throw new StepException(Code.UPGRADE, failed.get() + "\n" + back + log, next());
   }
 
-  private String again(String before, Progress progress) {
-    try {
-      await(before, progress);
-      return "kubelet " + before + " runs there again.";
-    } catch (StepException e) {
-      return "kubelet " + before + " was put back, and is not well either: " + e.getMessage();
-    }
+  /// @return why the node is not well with that version
+  private Optional<String> restarted(String version, Progress progress) {
+    return host.run(RESTART, TO_CHANGE).ok()
+        ? new Waiting(limit, PAUSE, progress).inVain(() -> missing(version), next())
+        : Optional.of(host.name() + ": kubelet.service did not start");
   }
 
   private void change(String how) {
@@ -124,28 +128,17 @@ public final class KubeletUpgrade implements Work {
             + ReplacedPrograms.functions()
             + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh")
             + how
-            + "\nsystemctl restart kubelet.service\n",
+            + "\n",
         TO_CHANGE);
   }
 
-  private void await(String version, Progress progress) {
-    new Waiting(limit, PAUSE, progress)
-        .until(
-            () -> missing(version),
-            Code.UPGRADE,
-            Next.on(host.name(), "journalctl -u kubelet -n 100").thenApply());
-  }
-
-  private String log() {
-    try {
-      return host.run(UnitLog.ofLastStart("kubelet", 10), TO_READ).stdout().strip();
-    } catch (RemoteException e) {
-      return "it can't be read: " + e.getMessage();
-    }
+  private Next next() {
+    return Next.on(host.name(), "journalctl -u kubelet -n 100").thenApply();
   }
 
   @Override
   public void verify(Progress progress) {
-    await(action.version(), progress);
+    new Waiting(limit, PAUSE, progress)
+        .until(() -> missing(action.version()), Code.UPGRADE, next());
   }
 }

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.step.ReplacedPrograms;
+import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -82,47 +83,32 @@ public final class RuntimeUpgrade implements Work {
     if (failed.isEmpty()) {
       return before + " → " + action.to();
     }
-    String log = host.run(UnitLog.ofLastStart("containerd", 10), TO_CHANGE).stdout().strip();
+    String log = Rollback.log(() -> host.must(UnitLog.ofLastStart("containerd", 10), TO_CHANGE));
     progress.at("the new containerd did not come up; the old one comes back");
-    host.must(script("put containerd's old programs back", "old_programs"), TO_CHANGE);
+    String back =
+        Rollback.to(
+            "containerd " + before,
+            () -> {
+              host.must(script("put containerd's old programs back", "old_programs"), TO_CHANGE);
+              return restarted(before, progress);
+            });
     throw failure(
-        "containerd " + action.to() + " did not come up (" + failed.get() + ")",
-        restarted(before, progress)
-                .map(
-                    why -> "containerd " + before + " was put back, and is not well either: " + why)
-                .orElse("containerd " + before + " runs there again.")
-            + "\nThe log of the new one:\n"
-            + log);
+        "containerd " + action.to() + " did not come up (" + failed.get() + ")", back + log);
   }
 
   /// @return why it does not serve with that version
   private Optional<String> restarted(String version, Progress progress) {
-    if (!host.run(script("restart containerd", "restart"), TO_CHANGE).ok()) {
-      return Optional.of("containerd.service did not start");
-    }
-    try {
-      await(version, progress);
-      return Optional.empty();
-    } catch (StepException e) {
-      if (e.code() != Code.UPGRADE) {
-        throw e;
-      }
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
+    return host.run(script("restart containerd", "restart"), TO_CHANGE).ok()
+        ? new Waiting(limit, PAUSE, progress).inVain(() -> missing(version), next())
+        : Optional.of("containerd.service did not start");
   }
 
-  private void await(String version, Progress progress) {
-    new Waiting(limit, PAUSE, progress)
-        .until(
-            () ->
-                Optional.of(serving())
-                    .filter(runs -> runs.isEmpty() || !runs.equals(version))
-                    .map(runs ->
-                        runs.isEmpty()
-                            ? "containerd does not serve kubelets"
-                            : "containerd " + runs + " runs"),
-            Code.UPGRADE,
-            next());
+  private Optional<String> missing(String version) {
+    String runs = serving();
+    if (runs.isEmpty()) {
+      return Optional.of("containerd does not serve kubelets");
+    }
+    return runs.equals(version) ? Optional.empty() : Optional.of("containerd " + runs + " runs");
   }
 
   private StepException failure(String what, String more) {
@@ -132,11 +118,11 @@ public final class RuntimeUpgrade implements Work {
   private Next next() {
     return Next.on(host.name(), "journalctl -u containerd -n 100; ctr deprecations list")
         .thenApply()
-        .then(Next.applyWith("--keep containerd").as("leaves it as it is"));
+        .then(CompanionAction.keep(action.companion()));
   }
 
   @Override
   public void verify(Progress progress) {
-    await(action.to(), progress);
+    new Waiting(limit, PAUSE, progress).until(() -> missing(action.to()), Code.UPGRADE, next());
   }
 }

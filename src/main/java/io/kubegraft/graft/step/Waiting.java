@@ -28,17 +28,27 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
   /// @param missing what is still in the way, empty when nothing is
   /// @param code of what it is when time runs out
   public void until(Supplier<Optional<String>> missing, Code code, Next next) {
+    inVain(missing, next)
+        .ifPresent(why -> {
+          throw new StepException(code, why, next);
+        });
+  }
+
+  /// The same for a step that takes its change back before it fails.
+  ///
+  /// @return what was missing when time ran out
+  public Optional<String> inVain(Supplier<Optional<String>> missing, Next next) {
     long end = System.nanoTime() + limit.toNanos();
     Optional<String> what = look(missing);
     while (what.isPresent()) {
       if (System.nanoTime() > end) {
-        throw new StepException(
-            code, "timed out after " + limit.toSeconds() + " s: " + what.orElseThrow(), next);
+        return Optional.of("timed out after " + limit.toSeconds() + " s: " + what.orElseThrow());
       }
       progress.at("waiting: " + what.orElseThrow().lines().findFirst().orElse(""));
       pause(pause, "interrupted while waiting: " + what.orElseThrow(), next);
       what = look(missing);
     }
+    return what;
   }
 
   /// @param interrupted what to say if somebody breaks it off

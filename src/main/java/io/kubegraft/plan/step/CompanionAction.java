@@ -1,5 +1,6 @@
 package io.kubegraft.plan.step;
 
+import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companion;
 
 /// What a step does to bring etcd, containerd, runc or CoreDNS to another version. Its {@link
@@ -16,6 +17,11 @@ public sealed interface CompanionAction extends UpgradeAction {
   @Override
   default String kind() {
     return "new-" + companion();
+  }
+
+  /// The way on where one can't go along.
+  static Next keep(Companion companion) {
+    return Next.applyWith("--keep " + companion).as("leaves " + companion.title() + " as it is");
   }
 
   /// One member of etcd.

@@ -114,6 +114,25 @@ class KubeletUpgradeTest extends AgainstFakeApi {
   }
 
   @Test
+  void theOldOneAlsoComesBackWhereSystemdDoesNotStartTheNewOneAndItsLogCannotBeRead() {
+    runs("v1.35.4");
+    host.tool(
+        "systemctl",
+        """
+        case $1 in
+          cat) echo ExecStart=/usr/local/bin/kubelet ;;
+          reset-failed) rm -f /run/failed ;;
+          restart) [ ! -e /run/failed ] && grep -q old /usr/local/bin/kubelet || { : >/run/failed; exit 1; } ;;
+        esac
+        """);
+    host.tool("journalctl", "exit 1");
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
+        .hasMessageContainingAll(
+            "kubelet.service did not start", "kubelet v1.35.4 runs there again", "can't be read");
+  }
+
+  @Test
   void theFlagThatANewKubeletRefusesIsTakenOutAndNoOther() {
     runs("v1.36.3");
     host.file(FLAGS, "ARGS=\"--v=2 --pod-infra-container-image=registry.k8s.io/pause:3.10\"\n");

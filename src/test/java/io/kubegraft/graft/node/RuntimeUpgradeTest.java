@@ -103,6 +103,28 @@ class RuntimeUpgradeTest {
   }
 
   @Test
+  void aLogThatCannotBeReadDoesNotKeepTheOldOneAway() {
+    Work upgrade = containerd(PAUSE, "true");
+    host.tool("journalctl", "exit 1");
+
+    assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
+        .hasMessageContainingAll("containerd v2.2.9 runs there again", "it can't be read");
+  }
+
+  @Test
+  void whereTheOldOneCannotBePutBackBothFailuresAreTold() {
+    Work upgrade = containerd(PAUSE, "true");
+    host.tool(
+        "journalctl",
+        "mkdir /usr/local/bin/ctr.kubegraft /usr/local/bin/containerd.kubegraft; echo why");
+    host.tool("chown", "[ ! -d $2 ]");
+
+    assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
+        .hasMessageContainingAll(
+            "containerd does not serve kubelets", "containerd v2.2.9 could not be put back");
+  }
+
+  @Test
   void runcIsReplacedOnlyByOneThatRunsThere() {
     Work upgrade =
         new RuncUpgrade(host, new CompanionAction.Runc("v1.36.3", "v1.4.3", NEW + "runc"));
