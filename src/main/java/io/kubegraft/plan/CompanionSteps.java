@@ -25,8 +25,7 @@ record CompanionSteps(
     List<Step> last = before;
     for (CompanionWay.EtcdRound round : way.etcd(pass)) {
       last =
-          Backup.beforeUpgrading(
-                  steps, spec, state, "there is no way back once all members are new", last)
+          Backup.add(steps, spec, state, "there is no way back once all members are new", last)
               .map(List::of)
               .orElse(last);
       for (EtcdMember member : round.servingV2()) {
@@ -37,7 +36,7 @@ record CompanionSteps(
                     host,
                     new UpgradeAction.EndV2(pass.toString(), member.id(), member.name()),
                     new Disruption.Restarts("etcd", host),
-                    "an etcd 3.6 ends when any member gets a request of that API",
+                    "an etcd 3.6 ends when any member gets a request of that API; " + meanwhile(),
                     last));
       }
       for (EtcdMember member : round.members()) {
@@ -60,10 +59,15 @@ record CompanionSteps(
             file.isImage()),
         new Disruption.Restarts(
             file.isImage() ? "etcd, the API server and the kubelet" : "etcd", host),
-        state.etcd().quorum() == state.etcd().voters().size()
-            ? "etcd has no quorum without it: the API is away for some seconds"
-            : "the other members keep the quorum meanwhile",
+        meanwhile(),
         before);
+  }
+
+  /// A member that is told to end waits some 15 s for the watches of the API servers.
+  private String meanwhile() {
+    return state.etcd().quorum() == state.etcd().voters().size()
+        ? "etcd has no quorum without it: the API is away for about 20 s, longer with a large database"
+        : "the other members keep the quorum meanwhile";
   }
 
   private String source(Version pass, CompanionFile file) {

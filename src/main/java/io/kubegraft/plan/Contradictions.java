@@ -82,7 +82,7 @@ final class Contradictions {
             + wanted.value()
             + ", but the cluster has "
             + live
-            + "; kubegraft sets up new nodes like the existing ones, and upgrades nothing",
+            + "; kubegraft sets up new nodes like the existing ones",
         Next.edit(wanted.origin().fileName(), variable + ": " + live));
   }
 

@@ -6,20 +6,15 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ComponentDifferences;
-import io.kubegraft.plan.etcd.Backup;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.node.HoldingBudgets;
-import io.kubegraft.plan.role.EtcdHosts;
-import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.CompanionAction;
-import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.Afterwards;
 import io.kubegraft.plan.upgrade.Cautions;
 import io.kubegraft.plan.upgrade.CompanionWay;
@@ -35,8 +30,6 @@ import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.Waves;
-import io.kubegraft.problem.Code;
-import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -71,6 +64,7 @@ public final class Upgrade {
   private final StepList steps = new StepList();
   private final LiveHosts hosts;
   private final Supplies supplies;
+  private final UpgradeLimits limits;
 
   private Upgrade(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
     this.spec = spec;
@@ -81,6 +75,7 @@ public final class Upgrade {
     this.versions = new LiveVersions(found);
     this.hosts = new LiveHosts(spec, found);
     this.supplies = new Supplies(found, wanted, hosts);
+    this.limits = new UpgradeLimits(spec, state, wanted, versions);
   }
 
   /// @param lacking what must be fetched before there can be steps
@@ -100,7 +95,7 @@ public final class Upgrade {
     Version server = versions.oldestServer();
     List<Minor> needed =
         UpgradePath.needed(server, versions.oldestKubelet(names(known)), wanted.to().minor());
-    Optional<Refusal> impossible = backwards().or(() -> tooOld(needed.getFirst()));
+    Optional<Refusal> impossible = limits.backwards().or(() -> limits.tooOld(needed.getFirst()));
     if (impossible.isPresent()) {
       return refused(List.of(impossible.get()), List.of(), Optional.empty());
     }
@@ -125,8 +120,8 @@ public final class Upgrade {
         new Obstacles(found, wanted, hosts, versions.oldestServer().minor(), drained);
     List<Refusal> late =
         Stream.of(
-                limited(passes),
-                tooFarBehind(going, target),
+                limits.limited(passes),
+                limits.tooFarBehind(going, target),
                 admission.room(
                     new Waves(hosts, found.occupancy(), wanted.atOnce())
                         .of(
@@ -144,7 +139,7 @@ public final class Upgrade {
       return refused(late, leftOut, lacking);
     }
     List<Note> notes = notes(drained, obstacles, target);
-    boolean newMinor = versions.oldestServer().minor().compareTo(target.minor()) < 0;
+    boolean newMinor = versions.isNewMinor(target);
     addSteps(passes, releases, going, way);
     notes.addAll(way.notes());
     if (newMinor) {
@@ -172,42 +167,6 @@ public final class Upgrade {
     return nodes.stream().map(Node::name).toList();
   }
 
-  private Optional<Refusal> backwards() {
-    Version newest = versions.newestServer();
-    boolean older =
-        wanted
-            .to()
-            .exactly()
-            .map(version -> version.compareTo(newest) < 0)
-            .orElse(wanted.to().minor().compareTo(newest.minor()) < 0);
-    return older
-        ? Optional.of(
-            new Refusal(
-                Code.UPGRADE_REFUSED,
-                "the cluster runs "
-                    + newest
-                    + ", and there is no way back to "
-                    + wanted.to()
-                    + ": an older API server may not understand what a newer one has stored",
-                Next.kubegraft("status").as("shows which versions run")))
-        : Optional.empty();
-  }
-
-  /// @param first minor version on the way
-  private Optional<Refusal> tooOld(Minor first) {
-    return first.compareTo(UpgradePath.FIRST) >= 0
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.NOT_SUPPORTED,
-                "kubegraft upgrades to "
-                    + UpgradePath.FIRST
-                    + " and newer, and the cluster runs "
-                    + versions.oldestServer(),
-                Next.words(
-                    "bring all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
-  }
-
   private List<Pass> passes(
       Collection<String> nodes, Version target, Map<Minor, Version> releases) {
     return UpgradePath.passes(
@@ -231,52 +190,12 @@ public final class Upgrade {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// Control planes go first, and together.
-  private Optional<Refusal> limited(List<Pass> passes) {
-    List<String> others =
-        Newcomers.liveControlPlanes(spec, state).stream()
-            .map(HostSpec::name)
-            .filter(host -> !wanted.covers(host))
-            .toList();
-    return others.isEmpty() || passes.stream().noneMatch(Pass::controlPlanes)
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.UPGRADE_REFUSED,
-                "the control planes are upgraded first, all of them, and --limit leaves out "
-                    + Many.names(others),
-                Next.words("upgrade the control planes: --limit with their group, or all hosts")));
-  }
-
-  private Optional<Refusal> tooFarBehind(List<HostSpec> going, Version target) {
-    Set<String> names = going.stream().map(HostSpec::nodeName).collect(Collectors.toSet());
-    List<String> stay =
-        state.nodes().stream()
-            .map(Node::name)
-            .filter(node -> !names.contains(node))
-            .filter(node ->
-                target.minor().minor() - versions.kubelet(node).minor().minor() > UpgradePath.SKEW)
-            .map(node -> node + " (" + versions.kubelet(node) + ")")
-            .toList();
-    return stay.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.VERSION_SKEW,
-                Many.names(stay)
-                    + " would stay behind, and a kubelet may be at most "
-                    + UpgradePath.SKEW
-                    + " minor versions older than the API servers",
-                wanted.limit().isPresent()
-                    ? Next.words("upgrade these nodes as well: leave out --limit")
-                    : Next.words("see to what keeps them back, or remove nodes that are gone")
-                        .then(Next.kubegraft("status"))));
-  }
-
   private void addSteps(
       List<Pass> passes, Map<Minor, Version> releases, List<HostSpec> going, CompanionWay way) {
     ReleaseSteps releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions, way);
     CompanionSteps companions = new CompanionSteps(steps, spec, state, hosts, way);
+    ControlPlaneUpgradeSteps controlPlanes =
+        new ControlPlaneUpgradeSteps(steps, spec, state, hosts, versions);
     KubeletSteps kubelets = new KubeletSteps(steps, found, wanted, hosts, versions, companions);
     List<Step> last = kubelets.unfinished(going, passes);
     for (Pass pass : passes) {
@@ -287,7 +206,7 @@ public final class Upgrade {
               .toList();
       last = companions.etcd(version, last);
       if (pass.controlPlanes()) {
-        last = controlPlanes(version, kubeadm, last);
+        last = controlPlanes.upgrade(version, kubeadm, last);
         versions.controlPlanesReach(version);
       }
       last = companions.dns(version, last);
@@ -304,45 +223,6 @@ public final class Upgrade {
         .filter(step -> step.action() instanceof CompanionAction.Containerd)
         .map(step -> nodes.getOrDefault(step.host(), step.host()))
         .collect(Collectors.toSet());
-  }
-
-  /// The first one changes what all have in common. Where that is all that a run was cut off
-  /// before, the coordinator does it.
-  private List<Step> controlPlanes(Version version, Version kubeadm, List<Step> before) {
-    List<HostSpec> all = hosts.inTurn(Newcomers.liveControlPlanes(spec, state));
-    List<HostSpec> old =
-        all.stream().filter(host -> !versions.isControlPlaneAt(host.nodeName(), version)).toList();
-    boolean common = versions.isCommonAt(version) && old.size() < all.size();
-    List<HostSpec> changed = old.isEmpty() && !common ? List.of(all.getLast()) : old;
-    List<Step> last =
-        old.isEmpty()
-            ? before
-            : Backup.beforeUpgrading(
-                    steps,
-                    spec,
-                    state,
-                    "a newer API server may store what an older one does not understand",
-                    before)
-                .map(List::of)
-                .orElse(before);
-    for (HostSpec host : changed) {
-      last =
-          List.of(
-              steps.add(
-                  host.name(),
-                  new UpgradeAction.ControlPlane(
-                      host.nodeName(),
-                      version.toString(),
-                      UpgradeAction.kubeadm(version.toString(), kubeadm.toString()),
-                      !common && host.equals(changed.getFirst()),
-                      !EtcdHosts.isExternal(state)),
-                  new Disruption.Restarts("the API server", host.name()),
-                  all.size() == 1
-                      ? "it is the only one: the API is away for some seconds"
-                      : "the others serve meanwhile",
-                  last));
-    }
-    return last;
   }
 
   private List<Note> notes(Set<String> drained, Obstacles obstacles, Version target) {

@@ -225,8 +225,18 @@ class UpgradeCompanionsTest {
   void kubesprayIsToldWhatRunsAfterwards() {
     assertThat(notes(world.plan("1.36")))
         .contains(
-            "kube_version: 1.36.3, etcd_version: 3.6.16, coredns_version: 1.14.6, runc_version:"
-                + " 1.4.3, containerd_version: 2.3.8");
+            "kube_version: 1.36.3, etcd_version: 3.6.16, containerd_version: 2.3.8, runc_version:"
+                + " 1.4.3, coredns_version: 1.14.6");
+  }
+
+  @Test
+  void kubesprayIsAlsoToldWhatAnInterruptedRunHasChanged() {
+    world.etcd.replaceAll((_, _) -> "3.6.16");
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(changes(plan, Companion.ETCD)).isEmpty();
+    assertThat(notes(plan)).contains("etcd_version: 3.6.16");
   }
 
   @ParameterizedTest

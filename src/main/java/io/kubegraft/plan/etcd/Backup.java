@@ -30,18 +30,12 @@ public final class Backup {
         checked);
   }
 
-  /// @param after what must be there before the control planes or members are touched
-  public static Optional<Step> beforeUpgrading(
-      StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
-    return add(steps, spec, state, why, after);
-  }
-
   /// Taken from the first by name of those that are well. Not from the leader: another one may lead
   /// at any moment, and the plan would be another.
   ///
   /// @param state with those members alone that may be asked
   /// @return empty if the inventory has the host of none
-  static Optional<Step> add(
+  public static Optional<Step> add(
       StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
     return state.etcd().voters().stream()
         .filter(EtcdHosts::isStartedVoter)

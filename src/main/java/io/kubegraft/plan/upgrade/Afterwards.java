@@ -1,18 +1,23 @@
 package io.kubegraft.plan.upgrade;
 
+import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.Installed;
 import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.release.Companion;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What other tools must be told after an upgrade, or they would take it back.
 public record Afterwards(UpgradeFindings found, List<Step> steps, Version target) {
@@ -35,10 +40,12 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
   private Note kubespray() {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put("kube_version", target.numbers());
-    for (Step step : steps) {
-      if (step.action() instanceof CompanionAction action) {
-        variables.put(action.companion() + "_version", action.to().substring(1));
-      }
+    // Also what this run does not change: one that was interrupted may have done it.
+    for (Companion companion : Companion.values()) {
+      Stream.concat(running(companion), planned(companion))
+          .flatMap(version -> Version.parse(version).stream())
+          .max(Version::compareTo)
+          .ifPresent(version -> variables.put(companion + "_version", version.numbers()));
     }
     return new Note(
         "before Kubespray runs again, take a release of it that knows these versions, and set them"
@@ -46,6 +53,35 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
             + variables.entrySet().stream()
                 .map(each -> each.getKey() + ": " + each.getValue())
                 .collect(Collectors.joining(", ")));
+  }
+
+  private Stream<String> planned(Companion companion) {
+    return steps.stream()
+        .flatMap(step ->
+            step.action() instanceof CompanionAction action && action.companion() == companion
+                ? Stream.of(action.to())
+                : Stream.empty());
+  }
+
+  private Stream<String> running(Companion companion) {
+    return switch (companion) {
+      case ETCD -> found.state().etcd().members().stream().map(EtcdMember::version);
+      case CONTAINERD -> installed(KubeletSetup::containerd);
+      case RUNC -> installed(KubeletSetup::runc);
+      case COREDNS ->
+          found.surroundings().dns().stream()
+              .filter(dns -> dns.manager().isEmpty())
+              .flatMap(dns -> dns.images().stream())
+              .map(image -> image.substring(image.lastIndexOf(':') + 1));
+    };
+  }
+
+  /// Kubespray installs no package of these.
+  private Stream<String> installed(Function<KubeletSetup, Optional<Installed>> program) {
+    return found.kubelets().values().stream()
+        .flatMap(setup -> program.apply(setup).stream())
+        .filter(it -> it.owner().isEmpty())
+        .map(Installed::version);
   }
 
   private Optional<Note> packages() {

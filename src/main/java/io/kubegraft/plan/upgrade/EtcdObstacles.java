@@ -4,10 +4,12 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Companion;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.List;
@@ -63,9 +65,7 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
   }
 
   private static Optional<Refusal> refusal(Code code, String what, Next next) {
-    return Optional.of(
-        new Refusal(
-            code, what, next.then(Next.applyWith("--keep etcd").as("leaves etcd as it is"))));
+    return Optional.of(new Refusal(code, what, next.then(CompanionAction.keep(Companion.ETCD))));
   }
 
   /// The oldest etcd beside which Kubernetes is supported, from its own kubeadm: it looks at that
@@ -80,8 +80,7 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
                 Version.parse(member.version()).filter(it -> it.compareTo(least) < 0).isPresent())
             .map(member -> member.name() + " (" + member.version() + ")")
             .toList();
-    boolean newMinor = new LiveVersions(found).oldestServer().minor().compareTo(target.minor()) < 0;
-    return old.isEmpty() || !newMinor
+    return old.isEmpty() || !new LiveVersions(found).isNewMinor(target)
         ? Optional.empty()
         : Optional.of(
             new Refusal(

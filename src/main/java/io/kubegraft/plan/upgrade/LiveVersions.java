@@ -72,6 +72,11 @@ public final class LiveVersions {
     return all().max(Version::compareTo).orElseThrow();
   }
 
+  /// Whether some API server is of an older minor version.
+  public boolean isNewMinor(Version target) {
+    return oldestServer().minor().compareTo(target.minor()) < 0;
+  }
+
   /// @param nodes of which the kubelets count
   public Version oldestKubelet(Collection<String> nodes) {
     return nodes.stream()

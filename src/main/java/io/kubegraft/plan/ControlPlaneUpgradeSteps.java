@@ -1,0 +1,59 @@
+package io.kubegraft.plan;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.etcd.Backup;
+import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.LiveHosts;
+import io.kubegraft.plan.upgrade.LiveVersions;
+import io.kubegraft.release.Version;
+import java.util.List;
+
+/// The steps by which the control planes get one version: a snapshot, then one after the other.
+record ControlPlaneUpgradeSteps(
+    StepList steps, ClusterSpec spec, ClusterState state, LiveHosts hosts, LiveVersions versions) {
+  /// The first one changes what all have in common. Where that is all that a run was cut off
+  /// before, the coordinator does it.
+  List<Step> upgrade(Version version, Version kubeadm, List<Step> before) {
+    List<HostSpec> all = hosts.inTurn(Newcomers.liveControlPlanes(spec, state));
+    List<HostSpec> old =
+        all.stream().filter(host -> !versions.isControlPlaneAt(host.nodeName(), version)).toList();
+    boolean common = versions.isCommonAt(version) && old.size() < all.size();
+    List<HostSpec> changed = old.isEmpty() && !common ? List.of(all.getLast()) : old;
+    List<Step> last =
+        old.isEmpty()
+            ? before
+            : Backup.add(
+                    steps,
+                    spec,
+                    state,
+                    "a newer API server may store what an older one does not understand",
+                    before)
+                .map(List::of)
+                .orElse(before);
+    for (HostSpec host : changed) {
+      last =
+          List.of(
+              steps.add(
+                  host.name(),
+                  new UpgradeAction.ControlPlane(
+                      host.nodeName(),
+                      version.toString(),
+                      UpgradeAction.kubeadm(version.toString(), kubeadm.toString()),
+                      !common && host.equals(changed.getFirst()),
+                      !EtcdHosts.isExternal(state)),
+                  new Disruption.Restarts("the API server", host.name()),
+                  all.size() == 1
+                      ? "it is the only one: the API is away for some seconds"
+                      : "the others serve meanwhile",
+                  last));
+    }
+    return last;
+  }
+}
