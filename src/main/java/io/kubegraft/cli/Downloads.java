@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Fetches releases and companions to a folder, and shows that on standard error.
 ///
@@ -56,10 +57,15 @@ record Downloads(
 
   /// @throws TroubleException before anything is fetched
   List<Fetch.Result> releases(Collection<Version> versions, Collection<Architecture> machines) {
-    try (ReleaseSite site = site(sites.kubernetes());
-        TransferView view = view()) {
-      return new Fetch(site, new ReleaseFolder(folder), new Shown(view, troubles))
-          .fetch(versions, machines);
+    try (ReleaseSite site = site(sites.kubernetes())) {
+      return showing(
+          watcher -> new Fetch(site, new ReleaseFolder(folder), watcher).fetch(versions, machines));
+    }
+  }
+
+  <T> T showing(Function<Fetch.Watcher, T> fetching) {
+    try (TransferView view = view()) {
+      return fetching.apply(new Shown(view, troubles));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.inventory.Inventory;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Problem;
@@ -13,7 +14,10 @@ import io.kubegraft.release.Sites;
 import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
 import io.kubegraft.release.Version;
+import io.kubegraft.remote.Fleet;
 import io.kubegraft.session.ExitCode;
+import io.kubegraft.session.InputException;
+import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.RefusedException;
 import io.kubegraft.view.ErrorText;
 import io.kubegraft.view.run.Views;
@@ -30,11 +34,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `kubegraft fetch`: the official programs and images of a release, for clusters that can't
-/// download them, and for upgrades. Contacts no host of a cluster.
+/// download them, and for upgrades. Contacts no host of a cluster, unless `--from-node` names one.
 @Command(
     name = "fetch",
     description = {
@@ -49,7 +56,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:every release is complete in the folder",
       "3:the command line is wrong; nothing was downloaded",
-      "4:nothing was downloaded: the site does not answer or has no such version, or the folder"
+      "4:nothing was downloaded: the site or node does not answer or has no such version, or the folder"
           + " can't be written to",
       "5:some releases are complete, and something else is missing",
       "6:no release is complete",
@@ -59,12 +66,16 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  # The newest 1.37",
       "  kubegraft fetch 1.37 --into releases",
-      "  # Two releases, for both kinds of machines",
-      "  kubegraft fetch 1.36 1.37.2 --into releases --arch amd64 --arch arm64",
-      "  # From a mirror of dl.k8s.io",
-      "  kubegraft fetch 1.37 --into releases --from https://mirror.example.org"
+      "  # Two releases for arm64, from a mirror of dl.k8s.io",
+      "  kubegraft fetch 1.36 1.37.2 --into releases --arch arm64 --from https://mirror.example.org",
+      "  # Without a network: what a control plane runs, also one of another cluster",
+      "  kubegraft fetch 1.37 --into releases --from-node k8s-node1 -i inventory.ini"
     })
-final class FetchCommand implements Callable<Integer> {
+final class FetchCommand implements Callable<Integer>, InventoryCommand {
+  private static final List<String> OF_SITES =
+      List.of("--from", "--github", "--registry", "--arch");
+  private static final List<String> OF_BOTH = List.of("--into", "--keep", "--with");
+
   private final Map<String, String> environment;
   private final Patience patience;
 
@@ -100,6 +111,16 @@ final class FetchCommand implements Callable<Integer> {
       description = "A mirror of https://registry.k8s.io, for the images of etcd and CoreDNS.")
   private String registry = Sites.OFFICIAL.registry();
 
+  @Option(
+      names = "--from-node",
+      paramLabel = "HOST",
+      description =
+          "Take them over SSH from a control plane that runs this version, and from no site.")
+  private Optional<String> node = Optional.empty();
+
+  @Mixin private OptionalInventory inventoryOptions = new OptionalInventory();
+  @Mixin private SshOptions ssh = new SshOptions();
+  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private CompanionOptions beside = new CompanionOptions();
 
   @Option(
@@ -119,8 +140,15 @@ final class FetchCommand implements Callable<Integer> {
     this.patience = patience;
   }
 
+  /// A command for a site knows no login.
+  @Override
+  public Operator operator() {
+    return node.isPresent() ? inventoryOptions.operator(ssh) : Operator.unknown();
+  }
+
   @Override
   public Integer call() {
+    refuseMixedOptions();
     List<AskedRelease> asked =
         versions.stream().map(word -> AskedRelease.of(word, this::again)).toList();
     Set<Architecture> machines =
@@ -135,6 +163,9 @@ final class FetchCommand implements Callable<Integer> {
             troubles(),
             Next.kubegraft(words(versions, " --from https://mirror.example.org")));
     try {
+      if (node.isPresent()) {
+        return fromNode(node.get(), asked, companions, downloads);
+      }
       downloads.checkAddresses();
       List<Version> exact = downloads.versions(asked);
       List<Fetch.Result> releases = downloads.releases(exact, machines);
@@ -149,6 +180,31 @@ final class FetchCommand implements Callable<Integer> {
     } catch (TroubleException e) {
       Problem problem = troubles().problem(e.trouble());
       throw new RefusedException(problem.code(), problem.what(), problem.next());
+    }
+  }
+
+  private void refuseMixedOptions() {
+    for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
+      String name = given.longestName();
+      if (!OF_BOTH.contains(name) && OF_SITES.contains(name) == node.isPresent()) {
+        throw new InputException(
+            name + (node.isPresent() ? " can't be used with" : " is only for") + " --from-node",
+            Next.words("leave it out"));
+      }
+    }
+  }
+
+  private int fromNode(
+      String named, List<AskedRelease> asked, Companions companions, Downloads downloads) {
+    if (asked.size() > 1) {
+      throw new InputException("a node has only one version", again(versions.getLast()));
+    }
+    Inventory inventory = inventoryOptions.read(List.of(named));
+    String name = inventoryOptions.select(inventory, List.of(named)).getFirst();
+    try (Fleet fleet = ssh.fleet(inventory, List.of(name))) {
+      FetchFromNode fetch = new FetchFromNode(fleet.host(name), into, companions, this::again);
+      FetchFromNode.Taken taken = downloads.showing(view -> fetch.take(asked.getFirst(), view));
+      return told(List.of(taken.release()), taken.companions());
     }
   }
 
@@ -218,7 +274,8 @@ final class FetchCommand implements Callable<Integer> {
     return Next.kubegraft(
         words(
             List.of(wanted),
-            mirror("--from", from, Sites.OFFICIAL.kubernetes())
+            node.map(name -> " --from-node " + Shell.word(name)).orElse("")
+                + mirror("--from", from, Sites.OFFICIAL.kubernetes())
                 + mirror("--github", github, Sites.OFFICIAL.github())
                 + mirror("--registry", registry, Sites.OFFICIAL.registry())));
   }

@@ -507,6 +507,12 @@ public enum Code {
       "A fetched file is not what was published",
       "Its checksum differs from the one that the site publishes beside it, so the file was"
           + " deleted. A mirror or a proxy may have an old or incomplete copy."),
+  RELEASE_NODE(
+      Group.RELEASES,
+      "A node does not have this release",
+      "`fetch --from-node` needs a control plane whose kubelet, kubeadm, kubectl and images have the"
+          + " version. Its containerd must still have the layers of these images: with"
+          + " `discard_unpacked_layers` it may have deleted them."),
   RELEASE_FOLDER(
       Group.RELEASES,
       "Fetched files can't be saved",

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /// Fetches companions to a folder: programs from their makers' releases on GitHub, images from
 /// Kubernetes' registry. What is there already, and whole, stays as it is.
@@ -16,8 +15,7 @@ public record CompanionFetch(
     Path file = folder.path(wanted, architecture);
     Path name = folder.root().relativize(file);
     try {
-      Optional<StoredCompanion> there = folder.stored(wanted, architecture);
-      if (there.isPresent() && Sha256.of(file).equals(there.get().sha256())) {
+      if (folder.hasWhole(wanted, architecture)) {
         return false;
       }
       folder.reopen(file);

@@ -42,6 +42,12 @@ public record CompanionFolder(Path root) {
     }
   }
 
+  /// Whether it is there, and has its checksum still.
+  boolean hasWhole(CompanionFile file, Architecture architecture) throws IOException {
+    Optional<StoredCompanion> there = stored(file, architecture);
+    return there.isPresent() && Sha256.of(path(file, architecture)).equals(there.get().sha256());
+  }
+
   /// From now on the file is not complete, whatever happens to it.
   void reopen(Path file) throws IOException {
     Files.createDirectories(file.getParent());

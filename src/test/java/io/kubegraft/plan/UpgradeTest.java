@@ -231,6 +231,19 @@ class UpgradeTest {
   }
 
   @Test
+  void aReleaseThatAControlPlaneRunsCanBeTakenFromThere() {
+    UpgradeWorld behind = new UpgradeWorld("v1.36.3");
+    behind.kubelets.put("w-1", "v1.35.4");
+
+    assertThat(behind.plan("1.36").refusals().getFirst().next().inWords(Operator.unknown()))
+        .contains("kubegraft fetch 1.36.3 --into releases --from-node cp-");
+    for (String other : List.of("1.36.4", "1.37")) {
+      assertThat(behind.plan(other).refusals().getFirst().next().inWords(Operator.unknown()))
+          .doesNotContain("--from-node");
+    }
+  }
+
+  @Test
   void thereIsNoWayBack() {
     assertRefused(world.has("v1.34.2").plan("1.34"), "no way back");
     assertRefused(world.has("v1.35.2").plan("1.35.2"), "no way back");

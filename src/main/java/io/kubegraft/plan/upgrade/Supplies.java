@@ -90,11 +90,37 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
                         lacking.companions().stream().map(CompanionFile::toString))
                     .collect(Collectors.joining(", "))),
         fetch(releases.isEmpty() ? List.of(wanted.to().toString()) : releases, lacking.machines())
+            .then(fromNode(lacking, from))
             .thenApply()
             .then(
                 kept.isEmpty()
                     ? Next.none()
                     : Next.applyWith("--keep " + kept).as("or without upgrading these")));
+  }
+
+  /// Where the control planes have arrived, and only other nodes are behind.
+  private Next fromNode(Lacking lacking, Version from) {
+    LiveVersions versions = new LiveVersions(found);
+    boolean runs =
+        lacking.releases().size() == 1
+            && wanted.to().minor().equals(from.minor())
+            && lacking.releases().getFirst().minor().equals(from.minor())
+            && wanted.to().exactly().orElse(from).equals(from);
+    return hosts.all().stream()
+        .filter(host -> runs && hosts.isControlPlane(host) && hosts.isReached(host))
+        .filter(host -> versions.kubelet(host.nodeName()).equals(from))
+        .findFirst()
+        .map(host ->
+            Next.kubegraft(
+                    Stream.concat(
+                            Stream.of(
+                                "fetch " + from.numbers(),
+                                "--into " + Shell.word(wanted.folder()),
+                                "--from-node " + Shell.word(host.name())),
+                            wanted.companions().words().stream())
+                        .collect(Collectors.joining(" ")))
+                .as("or this, without a network"))
+        .orElse(Next.none());
   }
 
   private Next fetch(List<String> versions, List<Architecture> machines) {
