@@ -11,7 +11,9 @@ import java.util.Map;
 /// @param flags values of each flag, without the dashes, in the order in which they are given;
 ///   empty where it is set to what can't be known beforehand
 /// @param mounts what it sees of the host
-public record Component(Map<String, List<String>> flags, List<Mount> mounts) {
+/// @param others what else it has that kubeadm does not give by itself: `env NAME`, `hostAliases`,
+///   `limits`
+public record Component(Map<String, List<String>> flags, List<Mount> mounts, List<String> others) {
   /// Those that kubeadm makes of its configuration.
   public enum Name {
     API_SERVER("kube-apiserver", "apiServer"),
@@ -42,6 +44,11 @@ public record Component(Map<String, List<String>> flags, List<Mount> mounts) {
     flags.forEach((name, values) -> copy.put(name, List.copyOf(values)));
     flags = java.util.Collections.unmodifiableMap(copy);
     mounts = List.copyOf(mounts);
+    others = List.copyOf(others);
+  }
+
+  public Component(Map<String, List<String>> flags, List<Mount> mounts) {
+    this(flags, mounts, List.of());
   }
 
   /// @param hostPath where it lies on the host

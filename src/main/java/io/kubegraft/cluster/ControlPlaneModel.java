@@ -23,6 +23,8 @@ import java.util.Set;
 /// @param certificateEnds when each certificate ends, ISO instant, by path
 /// @param kubectl path of kubectl, if there is one
 /// @param components what each component that runs there is given
+/// @param patches by file name, what each of kubeadm's patches there names: flags with their
+///   dashes, `mountPath`, `env`, `hostAliases`, `limits`
 /// @param front what it does for the API's one address
 public record ControlPlaneModel(
     String host,
@@ -34,6 +36,7 @@ public record ControlPlaneModel(
     Map<String, String> certificateEnds,
     Optional<String> kubectl,
     Map<Component.Name, Component> components,
+    Map<String, Set<String>> patches,
     ApiFront front) {
   public ControlPlaneModel {
     shared = List.copyOf(shared);
@@ -42,5 +45,6 @@ public record ControlPlaneModel(
     sans = Set.copyOf(sans);
     certificateEnds = Map.copyOf(certificateEnds);
     components = Map.copyOf(components);
+    patches = Map.copyOf(patches);
   }
 }

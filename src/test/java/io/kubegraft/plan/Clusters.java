@@ -163,6 +163,7 @@ public final class Clusters {
             Map.of(),
             Optional.empty(),
             running,
+            Map.of(),
             ApiFront.NONE));
     return this;
   }
@@ -185,6 +186,7 @@ public final class Clusters {
         model.certificateEnds(),
         model.kubectl(),
         model.components(),
+        model.patches(),
         front);
   }
 

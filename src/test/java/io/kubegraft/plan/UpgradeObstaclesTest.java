@@ -60,6 +60,13 @@ class UpgradeObstaclesTest {
         new Component(Map.of("feature-gates", List.of(gates)), List.of()));
   }
 
+  @Test
+  void aListOfEtcdInKubeadmConfigThatLacksAMemberIsRefused() {
+    world.cluster.endpoints = List.of("https://10.200.70.21:2379");
+
+    assertRefused(world.plan("1.36"), "its list of etcd endpoints lacks https://10.200.70.22:2379");
+  }
+
   private void aGateThatGoes() {
     world.cluster.kubeadm = gates("Stays=true,Goes=true");
     world.models.put(
@@ -74,6 +81,7 @@ class UpgradeObstaclesTest {
             Map.of(),
             Optional.empty(),
             world.cluster.kubeadm,
+            Map.of(),
             ApiFront.NONE));
     world.components.add(
         new Verdicts.OfComponent(

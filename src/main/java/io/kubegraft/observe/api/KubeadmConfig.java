@@ -80,7 +80,12 @@ public final class KubeadmConfig {
       mounts.add(
           new Component.Mount(text(map(item).get("hostPath")), text(map(item).get("mountPath"))));
     }
-    return new Component(flags, mounts);
+    return new Component(
+        flags,
+        mounts,
+        list(component.get("extraEnvs")).stream()
+            .map(each -> "env " + text(map(each).get("name")))
+            .toList());
   }
 
   private static List<?> list(@Nullable Object value) {

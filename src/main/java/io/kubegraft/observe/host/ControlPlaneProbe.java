@@ -35,6 +35,7 @@ public final class ControlPlaneProbe {
   static String script() {
     return "# read the configuration of the control plane\n"
         + Script.named(FrontLines.SCRIPT)
+        + KubeadmPatches.functions()
         + Script.named("control-plane.sh");
   }
 
@@ -55,12 +56,14 @@ public final class ControlPlaneProbe {
     Map<String, String> single = new LinkedHashMap<>();
     Map<String, List<X509Certificate>> certificates = new LinkedHashMap<>();
     Map<Component.Name, Component> components = new EnumMap<>(Component.Name.class);
+    Map<String, Set<String>> patches = new LinkedHashMap<>();
     for (String line : lines.subList(0, lines.size() - 1)) {
       String key = before(line);
       String value = after(line);
       switch (key) {
         case "shared" -> shared.add(value);
         case "server" -> servers.put(before(value), after(value));
+        case "patch" -> patches.put(before(value), Set.copyOf(List.of(after(value).split(" "))));
         case "flag" -> flags.put(before(value), after(value));
         case "certificate" -> {
           String path = before(value);
@@ -73,6 +76,8 @@ public final class ControlPlaneProbe {
         default -> single.put(key, value);
       }
     }
+    // One that a new control plane would not get explains no difference.
+    patches.keySet().removeIf(name -> shared.stream().noneMatch(path -> path.endsWith("/" + name)));
     certificates.forEach((path, chain) ->
         chain.stream()
             .map(certificate -> certificate.getNotAfter().toInstant())
@@ -97,6 +102,7 @@ public final class ControlPlaneProbe {
         ends,
         kubectl,
         components,
+        patches,
         FrontLines.in(lines));
   }
 

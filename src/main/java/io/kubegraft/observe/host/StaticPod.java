@@ -42,7 +42,19 @@ final class StaticPod {
         flags.put(name, List.of(word));
       }
     }
-    return new Component(flags, mounts(spec, container));
+    return new Component(flags, mounts(spec, container), others(spec, container));
+  }
+
+  private static List<String> others(Map<?, ?> spec, Map<?, ?> container) {
+    List<String> others = new ArrayList<>();
+    list(container.get("env")).forEach(each -> others.add("env " + map(each).get("name")));
+    if (!list(spec.get("hostAliases")).isEmpty()) {
+      others.add("hostAliases");
+    }
+    if (!map(map(container.get("resources")).get("limits")).isEmpty()) {
+      others.add("limits");
+    }
+    return others;
   }
 
   private static List<String> words(Map<?, ?> container) {

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,9 +58,6 @@ public final class ComponentDifferences {
           "runtime-config",
           "tls-cipher-suites");
 
-  private static final Pattern PATCHES =
-      Pattern.compile("(?m)^patches:\\s*\\n\\s+directory: *[\"']?([^\"'\\s]+)");
-
   private ComponentDifferences() {}
 
   /// All of them; those that hurt first.
@@ -71,12 +67,11 @@ public final class ComponentDifferences {
         .flatMap(name -> {
           Component component =
               running.components().getOrDefault(name, KubeadmDefaults.extra(settings, name));
-          boolean patched = isPatched(name, running);
           return Stream.concat(
                   flags(name, component, settings).stream(),
                   mounts(name, component, settings).stream())
               // What a patch has brought about, it brings about on a newcomer as well.
-              .map(it -> patched ? harmless(it) : it);
+              .map(it -> isPatched(it, running) ? harmless(it) : it);
         })
         .sorted(Comparator.comparing(ComponentDifference::hurts).reversed())
         .toList();
@@ -87,18 +82,30 @@ public final class ComponentDifferences {
         it.component(), it.subject(), it.kind(), it.running(), it.newcomer(), false);
   }
 
+  /// A patch that takes a flag away need not name it.
+  private static boolean isPatched(ComponentDifference it, ControlPlaneModel running) {
+    return patches(it.component(), running)
+        .anyMatch(names ->
+            it.running().isEmpty()
+                || names.contains(it.kind() == Kind.FLAG ? "--" + it.subject() : "mountPath"));
+  }
+
   /// kubeadm takes a patch by its name: the component's, and whatever follows it.
-  private static boolean isPatched(Component.Name component, ControlPlaneModel running) {
-    return running
-        .joinConfig()
-        .map(PATCHES::matcher)
-        .filter(Matcher::find)
-        .map(matcher -> matcher.group(1).replaceAll("/+$", ""))
-        .or(() ->
-            Optional.of("/etc/kubernetes/patches").filter(_ -> running.joinConfig().isEmpty()))
-        .map(folder -> folder + "/" + component.program())
-        .filter(start -> running.shared().stream().anyMatch(path -> path.startsWith(start)))
-        .isPresent();
+  private static Stream<Set<String>> patches(Component.Name component, ControlPlaneModel running) {
+    return running.patches().entrySet().stream()
+        .filter(patch -> patch.getKey().startsWith(component.program()))
+        .map(Map.Entry::getValue);
+  }
+
+  /// What was written into a manifest by hand, and is neither a flag nor a mount.
+  private static Stream<String> byHand(
+      Component.Name name, ControlPlaneModel running, ClusterSettings settings) {
+    return Optional.ofNullable(running.components().get(name)).stream()
+        .flatMap(component -> component.others().stream())
+        .filter(other -> !KubeadmDefaults.extra(settings, name).others().contains(other))
+        .filter(other ->
+            patches(name, running).noneMatch(names -> names.contains(other.split(" ", 2)[0])))
+        .map(other -> name.program() + " " + other);
   }
 
   private static List<ComponentDifference> flags(
@@ -238,12 +245,15 @@ public final class ComponentDifferences {
   public static Optional<Note> changedByUpgrade(
       ControlPlaneModel running, ClusterSettings settings, Outdated outdated) {
     List<String> changed =
-        of(running, settings).stream()
-            .filter(it -> !stops(it, outdated) && !isPatched(it.component(), running))
-            .map(it ->
-                it.component().program()
-                    + (it.kind() == Kind.FLAG ? " --" : " mount of ")
-                    + it.subject())
+        Stream.concat(
+                of(running, settings).stream()
+                    .filter(it -> !stops(it, outdated) && !isPatched(it, running))
+                    .map(it ->
+                        it.component().program()
+                            + (it.kind() == Kind.FLAG ? " --" : " mount of ")
+                            + it.subject()),
+                Arrays.stream(Component.Name.values())
+                    .flatMap(name -> byHand(name, running, settings)))
             .toList();
     return changed.isEmpty()
         ? Optional.empty()

@@ -96,6 +96,13 @@ for p in $pods; do
     -e '/{/!s/\(value["'\'']\{0,1\} *:\).*/\1 CUT/' "$p" | base64 | tr -d '\n')"
 done
 
+# Of each patch only what it names: flags without their values, and a few keys.
+patches=$(patches_folder)
+for f in "$patches"/kube-*.yaml "$patches"/kube-*.json; do
+  [ ! -f "$f" ] || fact patch "${f##*/} $(grep -v '^ *#' "$f" | tr -cs 'A-Za-z0-9-' '\n' |
+    grep -E -e '^(--[a-z][a-z0-9-]*|mountPath|env|hostAliases|limits)$' | sort -u | tr '\n' ' ')"
+done
+
 kubectl=
 for f in /usr/local/bin/kubectl /opt/bin/kubectl /usr/bin/kubectl; do
   [ -z "$kubectl" ] && [ -f "$f" ] && kubectl=$f

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,7 +75,9 @@ class ControlPlaneProbeTest {
       file(name, "x");
     }
     file("var/lib/kube/tokens.csv", "t");
-    file("etc/kubernetes/patches/kube-apiserver0+merge.yaml", "p");
+    file(
+        "etc/kubernetes/patches/kube-apiserver0+merge.yaml",
+        "# --old\ncommand: [--oidc-client-id=s3cret]\nenv: []\n");
     file("etc/kubernetes/kubescheduler-config.yaml", "s");
     file("etc/kubernetes/node-crb.yml", "n");
     file("etc/kubernetes/kubelet-config.yaml", "own");
@@ -362,6 +366,12 @@ class ControlPlaneProbeTest {
         .formatted(name, flag, hostPath);
   }
 
+  @Test
+  void ofAPatchOnlyNamesAreRead() {
+    assertThat(model("sh").patches())
+        .isEqualTo(Map.of("kube-apiserver0+merge.yaml", Set.of("--oidc-client-id", "env")));
+  }
+
   private ControlPlaneModel model(String... shell) {
     return ControlPlaneProbe.parse(
         "k8s-node1",
@@ -393,6 +403,7 @@ class ControlPlaneProbeTest {
             script
                 .replace("dir=/etc/kubernetes", "dir=" + root + "/etc/kubernetes")
                 .replace("/usr/local/bin/", root + "/usr/local/bin/")
+                .replace(" /etc/kubernetes/kubeadm-", " " + root + "/etc/kubernetes/kubeadm-")
                 .replace("/opt/bin/", root + "/opt/bin/")
                 .replace("    /var/* |", "    " + root + "/var/* | /var/* |")
                 .replace("/etc/pki/*)", "/etc/pki/* | " + root + "/etc/pki/*)");

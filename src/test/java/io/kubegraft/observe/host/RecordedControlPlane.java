@@ -23,8 +23,7 @@ import java.util.function.UnaryOperator;
 public final class RecordedControlPlane {
   private final String release;
   private final Map<String, UnaryOperator<String>> edits = new LinkedHashMap<>();
-  private List<String> shared = List.of();
-  private Optional<String> joinConfig = Optional.empty();
+  private final Map<String, Set<String>> patches = new LinkedHashMap<>();
 
   /// @param release such as `2.31`
   public RecordedControlPlane(String release) {
@@ -45,9 +44,9 @@ public final class RecordedControlPlane {
     return this;
   }
 
-  public RecordedControlPlane joinedBy(String config, String... files) {
-    joinConfig = Optional.of(config);
-    shared = List.of(files);
+  /// @param names what it names
+  public RecordedControlPlane patched(String file, String... names) {
+    patches.put(file, Set.of(names));
     return this;
   }
 
@@ -58,14 +57,15 @@ public final class RecordedControlPlane {
     }
     return new ControlPlaneModel(
         "k8s-node1",
-        shared,
+        List.of(),
         Map.of(),
-        joinConfig,
+        Optional.empty(),
         Map.of(),
         Set.of(),
         Map.of(),
         Optional.empty(),
         components,
+        patches,
         ApiFront.NONE);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.observe.host.RecordedControlPlane;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -211,17 +212,43 @@ class ComponentDifferencesTest {
   @Test
   void whatAPatchMayHaveBroughtAboutIsNamedAndNotRefused() {
     RecordedControlPlane control = plus("kube-apiserver", "runtime-config=api/alpha=true");
-    String config =
-        """
-        kind: JoinConfiguration
-        patches:
-          directory: /etc/kubernetes/patches
-        controlPlane: {}
-        """;
-    control.joinedBy(config, "/etc/kubernetes/patches/kube-scheduler+merge.yaml");
-    assertThat(differences(control)).allMatch(ComponentDifference::hurts);
-    control.joinedBy(config, "/etc/kubernetes/patches/kube-apiserver0+merge.yaml");
+    control.patched("kube-scheduler+merge.yaml", "--runtime-config");
+    assertThat(differences(control)).hasSize(1).allMatch(ComponentDifference::hurts);
+    control.patched("kube-apiserver0+json.yaml", "--runtime-config");
     assertThat(differences(control)).hasSize(1).noneMatch(ComponentDifference::hurts);
+  }
+
+  @Test
+  void aPatchExcusesNoFlagThatItDoesNotName() {
+    RecordedControlPlane control =
+        plus("kube-apiserver", "oidc-client-id=own").patched("kube-apiserver.yaml", "limits");
+
+    assertThat(ComponentDifferences.lost(control.model(), control.settings(), (_, _, _) -> false))
+        .hasValueSatisfying(refusal -> assertThat(refusal.what()).contains("oidc-client-id"));
+  }
+
+  @Test
+  void anEnvironmentThatOnlyAManifestHasIsNamedBeforeAnUpgrade() {
+    RecordedControlPlane control =
+        new RecordedControlPlane("2.31")
+            .edited(
+                "kube-apiserver",
+                "    imagePullPolicy:",
+                "    env: [{name: HTTPS_PROXY}, {name: GOGC}]\n    imagePullPolicy:")
+            .edited(
+                "ClusterConfiguration",
+                "apiServer:\n",
+                "apiServer:\n  extraEnvs: [{name: GOGC}]\n");
+
+    assertThat(changedByUpgrade(control)).endsWith("has them: kube-apiserver env HTTPS_PROXY");
+    assertThat(changedByUpgrade(control.patched("kube-apiserver.yaml", "env"))).isEmpty();
+  }
+
+  private static String changedByUpgrade(RecordedControlPlane control) {
+    return ComponentDifferences.changedByUpgrade(
+            control.model(), control.settings(), (_, _, _) -> false)
+        .map(Note::text)
+        .orElse("");
   }
 
   @Test
