@@ -2,19 +2,24 @@ package io.kubegraft.graft.controlplane;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ApiServer;
+import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
+import io.kubegraft.graft.step.NeededImages;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.ObserveException;
+import io.kubegraft.observe.host.KubeadmPatches;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Version;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.RemoteException;
@@ -25,15 +30,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Upgrades a control plane with the new release's own kubeadm.
 ///
 /// 1. Nothing begins before every other API server is ready and all of etcd is healthy.
 /// 2. kubeadm changes one static pod after the other, and puts all of them back if one does not
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
-///    registry can't have, and refuses what the plan has looked at. So is its CoreDNS, which would
-///    replace the cluster's own, and its etcd, which has steps of its own.
-/// 3. Done is: the cluster shows all of them at the new version, and every API server is ready.
+///    registry can't have, and refuses what the plan has looked at. So are its CoreDNS and
+///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
+/// 3. After the last control plane kube-proxy gets the new image.
+/// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
 /// Broken off at any moment, it is done again as a whole: kubeadm skips what is as it should be.
 public final class ControlPlaneUpgrade implements Work {
@@ -64,7 +71,7 @@ public final class ControlPlaneUpgrade implements Work {
 
   @Override
   public boolean check() {
-    return missing().isEmpty();
+    return missing().isEmpty() && !isKubeProxysTurn();
   }
 
   private Optional<String> missing() {
@@ -79,13 +86,20 @@ public final class ControlPlaneUpgrade implements Work {
     if (!api.settings().kubernetesVersion().equals(action.version())) {
       return Optional.of("kubeadm-config is of " + api.settings().kubernetesVersion());
     }
-    // The last control plane brings kube-proxy along.
-    boolean last =
-        running.controlPlanes().keySet().stream()
+    return Optional.empty();
+  }
+
+  /// It must not be newer than any API server.
+  private boolean isKubeProxysTurn() {
+    RunningVersions running = api.releases().read();
+    return running.kubeProxy().filter(it -> !it.equals(action.version())).isPresent()
+        && running.controlPlanes().containsKey(action.nodeName())
+        && running.controlPlanes().keySet().stream()
             .allMatch(node -> running.isAt(node, action.version()));
-    return last && running.kubeProxy().filter(it -> !it.equals(action.version())).isPresent()
-        ? Optional.of("kube-proxy is still at " + running.kubeProxy().get())
-        : Optional.empty();
+  }
+
+  private String image(String program) {
+    return api.releases().read().repository() + "/" + program + ":" + action.version();
   }
 
   @Override
@@ -94,6 +108,8 @@ public final class ControlPlaneUpgrade implements Work {
     List<ApiServer> servers = planes.apiServers();
     HealthGate gate = new HealthGate(planes, PATIENCE, progress);
     gate.pass(servers, "before " + host.name() + "'s control plane is upgraded");
+    NeededImages.demand(
+        host, Stream.of(Component.Name.values()).map(name -> image(name.program())).toList());
     if (action.stacked()) {
       pinEtcd();
     }
@@ -108,6 +124,9 @@ public final class ControlPlaneUpgrade implements Work {
     }
     await(progress);
     gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
+    if (isKubeProxysTurn()) {
+      api.releases().setKubeProxyImage(image("kube-proxy"));
+    }
     return action.version();
   }
 
@@ -169,6 +188,7 @@ public final class ControlPlaneUpgrade implements Work {
   private void upgrade() {
     String before = api.settings().kubernetesVersion();
     if (!action.borrowsKubeadm() || before.equals(action.version())) {
+      catchUp(before);
       kubeadm();
       return;
     }
@@ -186,6 +206,19 @@ public final class ControlPlaneUpgrade implements Work {
         failure.addSuppressed(e);
       }
       throw failure;
+    }
+  }
+
+  /// The kubeadm of the last pass was killed after it had changed the pods of the only control
+  /// plane, and before it wrote their version down.
+  private void catchUp(String written) {
+    Minor wanted = Version.parse(action.version()).orElseThrow().minor();
+    if (Version.parse(written).filter(it -> it.minor().next().compareTo(wanted) < 0).isPresent()) {
+      api.releases().read().controlPlanes().values().stream()
+          .flatMap(Set::stream)
+          .flatMap(version -> Version.parse(version).stream())
+          .min(Version::compareTo)
+          .ifPresent(oldest -> configure(oldest.toString()));
     }
   }
 
@@ -213,10 +246,11 @@ public final class ControlPlaneUpgrade implements Work {
             # kubeadm upgrade
             PATH=/usr/local/bin:/opt/bin:$PATH
             cd %1$s || exit
-            options='--etcd-upgrade=false --skip-phases=preflight,addon/coredns%4$s'
+            options='--etcd-upgrade=false --skip-phases=preflight,addon/coredns,addon/kube-proxy'
             # kubeadm renews these only with an etcd that it upgrades itself. etcd reads them anew by itself.
             for name in %5$s; do ./%6$s certs renew "$name" 2>&1 || exit; done
-            [ ! -d /etc/kubernetes/patches ] || options="$options --patches=/etc/kubernetes/patches"
+            %4$s
+            [ ! -d "$(patches_folder)" ] || options="$options --patches=$(patches_folder)"
             # Kubespray gives root a copy, whose certificate would end a year after the last but one upgrade.
             copied=
             ! cmp -s /etc/kubernetes/admin.conf /root/.kube/config || copied=yes
@@ -233,9 +267,7 @@ public final class ControlPlaneUpgrade implements Work {
                     Shell.quote(UpgradeAction.folder(action.version())),
                     KUBEADM_LIMIT.toSeconds(),
                     command,
-                    // Where it was removed, its ConfigMap may still be there, and kubeadm would
-                    // bring it back.
-                    api.releases().read().kubeProxy().isEmpty() ? ",addon/kube-proxy" : "",
+                    KubeadmPatches.functions(),
                     action.stacked() ? "etcd-server etcd-peer etcd-healthcheck-client" : "",
                     action.kubeadm()),
             LIMIT);

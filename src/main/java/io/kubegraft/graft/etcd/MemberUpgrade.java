@@ -105,7 +105,12 @@ public final class MemberUpgrade implements Work {
     if (found instanceof V2Store.Clean) {
       return;
     }
+    Next next = keep();
     if (found instanceof V2Store.InLog) {
+      next =
+          Next.on(host.name(), "systemctl restart etcd")
+              .as("until then it takes a snapshot after every entry")
+              .then(next);
       restart.prepare(this::refusal, progress);
       progress.at("restarting " + action.name() + " to shorten its log");
       try {
@@ -115,7 +120,7 @@ public final class MemberUpgrade implements Work {
       }
       await(running, progress);
     }
-    new Waiting(PATIENCE, PAUSE, progress).until(this::v2Left, Code.UPGRADE_ETCD, keep());
+    new Waiting(PATIENCE, PAUSE, progress).until(this::v2Left, Code.UPGRADE_ETCD, next);
   }
 
   private Optional<String> v2Left() {

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.etcd;
 
+import io.kubegraft.graft.step.NeededImages;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.Script;
@@ -13,6 +14,7 @@ import io.kubegraft.remote.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -69,6 +71,7 @@ final class PodProgram implements MemberProgram {
     if (IMAGE.matcher(read(EtcdEnv.POD)).results().count() != 1) {
       throw failure(EtcdEnv.POD + " does not name exactly one image");
     }
+    NeededImages.demand(host, List.of(image));
   }
 
   @Override

@@ -241,7 +241,7 @@ public final class KubeApi implements AutoCloseable {
 
   /// Which releases of Kubernetes it runs.
   public Releases releases() {
-    return new Releases(client, configMaps());
+    return new Releases(client, once, writes, patches, configMaps());
   }
 
   public CoreDns coreDns() {

@@ -2,8 +2,11 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +21,22 @@ public final class Releases {
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
   private final KubernetesClient client;
+  private final KubernetesClient once;
+  private final Writes writes;
+  private final Patches patches;
   private final ConfigMaps configMaps;
 
-  Releases(KubernetesClient client, ConfigMaps configMaps) {
+  /// @param once for one try of a write
+  Releases(
+      KubernetesClient client,
+      KubernetesClient once,
+      Writes writes,
+      Patches patches,
+      ConfigMaps configMaps) {
     this.client = client;
+    this.once = once;
+    this.writes = writes;
+    this.patches = patches;
     this.configMaps = configMaps;
   }
 
@@ -43,12 +58,35 @@ public final class Releases {
     String configuration = configMaps.clusterConfiguration();
     return new RunningVersions(
         controlPlanes,
-        Optional.ofNullable(
-                client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy").get())
+        Optional.ofNullable(kubeProxy(client).get())
             .flatMap(
                 set -> versions(set.getSpec().getTemplate().getSpec().getContainers()).findFirst()),
         KubeadmConfig.imageRepository(configuration),
         KubeadmConfig.etcdRepository(configuration));
+  }
+
+  private static Resource<DaemonSet> kubeProxy(KubernetesClient client) {
+    return client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy");
+  }
+
+  /// Its DaemonSet replaces the pods, in its own pace.
+  public void setKubeProxyImage(String image) {
+    writes.to(
+        "DaemonSet kube-system/kube-proxy",
+        Next.kubectl("-n kube-system get daemonset kube-proxy -o yaml"),
+        () ->
+            patches.replace(
+                kubeProxy(once),
+                "/spec/template/spec/containers/0/image",
+                kubeProxy(client)
+                    .require()
+                    .getSpec()
+                    .getTemplate()
+                    .getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .getImage(),
+                image));
   }
 
   private static Stream<String> versions(List<Container> containers) {

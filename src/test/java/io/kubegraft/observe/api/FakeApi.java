@@ -30,6 +30,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -401,6 +403,10 @@ public final class FakeApi implements AutoCloseable {
   /// `labelSelector`, as far as it is used: `key` or `key=value`.
   private static boolean isLabelled(ObjectNode object, Optional<String> selector) {
     JsonNode labels = object.at("/metadata/labels");
+    Matcher oneOf = Pattern.compile("(\\S+) in \\((.*)\\)").matcher(selector.orElse(""));
+    if (oneOf.matches()) {
+      return List.of(oneOf.group(2).split(",")).contains(labels.path(oneOf.group(1)).asText());
+    }
     return Arrays.stream(selector.orElse("").split(","))
         .filter(label -> !label.isEmpty())
         .map(label -> label.split("=", 2))

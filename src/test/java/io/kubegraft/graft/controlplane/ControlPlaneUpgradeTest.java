@@ -1,0 +1,143 @@
+package io.kubegraft.graft.controlplane;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.plan.step.UpgradeAction;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What is done around kubeadm. The real one runs in the lab's stories; here the API shows its work
+/// as soon as it was called.
+@Timeout(60)
+class ControlPlaneUpgradeTest extends AgainstFakeApi {
+  private static final String NEW = "v1.36.3";
+  private static final String OLD = "v1.35.4";
+  private static final String CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+  private static final String PROXY = "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy";
+  private static final List<String> PROGRAMS =
+      List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+  @TempDir private Path folder;
+  private RootedHost host = new RootedHost("cp-1", Path.of("/nonexistent/unused"));
+  private volatile String shownToKubeadm = "";
+
+  @BeforeEach
+  void aControlPlane() {
+    host = new RootedHost("cp-1", folder);
+    host.tool(
+        "ctr",
+        "for p in %s; do echo own.example/$p:%s; done".formatted(String.join(" ", PROGRAMS), NEW));
+    host.tool("kubeadm", "echo \"$@\" >/run/part; mv /run/part /run/called");
+    host.file(UpgradeAction.folder(NEW) + "/kubeadm", "");
+    host.move("/usr/local/bin/kubeadm", UpgradeAction.folder(NEW) + "/kubeadm");
+    runs("cp-1", OLD);
+    configured(OLD);
+    fake.put(
+        PROXY,
+        """
+        {"kind": "DaemonSet", "apiVersion": "apps/v1", "metadata": {"name": "kube-proxy"},
+         "spec": {"template": {"spec": {"containers": [{"image": "own.example/kube-proxy:v1.35.4"}]}}}}
+        """);
+    fake.beforeAnswer(_ -> {
+      if (host.has("/run/called") && shownToKubeadm.isEmpty()) {
+        shownToKubeadm = fake.get(CONFIG).toString();
+        runs("cp-1", NEW);
+        configured(NEW);
+      }
+    });
+  }
+
+  private static void runs(String node, String version) {
+    for (String program : PROGRAMS) {
+      fake.put(
+          "/api/v1/namespaces/kube-system/pods/" + program + "-" + node,
+          """
+          {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "%1$s-%2$s", "labels": {"component": "%1$s"}},
+           "spec": {"nodeName": "%2$s", "containers": [{"image": "own.example/%1$s:%3$s"}]}}
+          """
+              .formatted(program, node, version));
+    }
+  }
+
+  private static void configured(String version) {
+    fake.put(
+        CONFIG,
+        """
+        {"kind": "ConfigMap", "apiVersion": "v1", "metadata": {"name": "kubeadm-config"},
+         "data": {"ClusterConfiguration": "apiVersion: kubeadm.k8s.io/v1beta4\\nkind: ClusterConfiguration\\nimageRepository: own.example\\nkubernetesVersion: %s\\n"}}
+        """
+            .formatted(version));
+  }
+
+  private ControlPlaneUpgrade upgrade() {
+    return new ControlPlaneUpgrade(
+        api,
+        new FakePlanes("cp-1"),
+        host,
+        new UpgradeAction.ControlPlane("cp-1", NEW, "kubeadm", true, false));
+  }
+
+  /// kubeadm would lead every kube-proxy to the cluster's endpoint, on Kubespray the first host.
+  @Test
+  void kubeProxyGetsTheNewImageAndKeepsItsSettings() {
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/called")).containsPattern("--skip-phases=\\S*addon/kube-proxy");
+    assertThat(fake.get(PROXY).toString()).contains("own.example/kube-proxy:" + NEW);
+    assertThat(upgrade().check()).isTrue();
+  }
+
+  @Test
+  void kubeProxyIsNeverNewerThanAnApiServer() {
+    runs("cp-2", OLD);
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(fake.get(PROXY).toString()).contains("kube-proxy:" + OLD);
+  }
+
+  @Test
+  void itIsNotDoneWhileKubeProxyIsBehind() {
+    runs("cp-1", NEW);
+    configured(NEW);
+
+    assertThat(upgrade().check()).isFalse();
+  }
+
+  @Test
+  void aVersionThatAKilledKubeadmDidNotWriteDownIsWrittenBeforeTheNextOneReadsIt() {
+    configured("v1.34.4");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(shownToKubeadm).contains("kubernetesVersion: " + OLD);
+  }
+
+  @Test
+  void noPodIsStoppedForAnImageThatIsNotThere() {
+    host.tool("ctr", "echo own.example/kube-apiserver:" + NEW);
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
+        .hasMessageContaining("own.example/kube-scheduler:" + NEW);
+    assertThat(host.has("/run/called")).isFalse();
+  }
+
+  @Test
+  void patchesComeFromTheFolderThatTheHostJoinedWith() {
+    Path patch = host.file("/opt/own/kube-apiserver.yaml", "");
+    host.file(
+        "/etc/kubernetes/kubeadm-controlplane.yaml",
+        "patches:\n  directory: " + patch.getParent() + "\n");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/called")).contains("--patches=" + patch.getParent());
+  }
+}
