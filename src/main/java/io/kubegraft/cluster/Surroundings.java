@@ -2,6 +2,7 @@ package io.kubegraft.cluster;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What else of a cluster an upgrade concerns.
@@ -10,16 +11,19 @@ import java.util.Optional;
 /// @param alpha kinds of objects that are stored, and that only an alpha API serves
 /// @param storageDrivers names of its CSI drivers
 /// @param acceptsCgroup1 whether ConfigMap kubelet-config says `failCgroupV1: false`
+/// @param kubeletGates its feature gates
 /// @param caEnds the last day of its CA, if that is within a year
 public record Surroundings(
     Optional<Dns> dns,
     List<StoredAlpha> alpha,
     List<String> storageDrivers,
     boolean acceptsCgroup1,
+    Map<String, Boolean> kubeletGates,
     Optional<LocalDate> caEnds) {
   public Surroundings {
     alpha = List.copyOf(alpha);
     storageDrivers = List.copyOf(storageDrivers);
+    kubeletGates = Map.copyOf(kubeletGates);
   }
 
   /// @param images of the Deployment and of its pods: more than one during a rollout

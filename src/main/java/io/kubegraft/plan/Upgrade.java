@@ -121,13 +121,11 @@ public final class Upgrade {
     List<Refusal> late =
         Stream.of(
                 limits.limited(passes),
+                admission
+                    .staleEndpoints()
+                    .filter(_ -> passes.stream().anyMatch(Pass::controlPlanes)),
                 limits.tooFarBehind(going, target),
-                admission.room(
-                    new Waves(hosts, found.occupancy(), wanted.atOnce())
-                        .of(
-                            going.stream()
-                                .filter(host -> drained.contains(host.nodeName()))
-                                .toList())))
+                room(going, drained))
             .flatMap(Optional::stream)
             .collect(Collectors.toCollection(ArrayList::new));
     late.addAll(new EtcdObstacles(found, hosts, way).refusals(target));
@@ -154,6 +152,13 @@ public final class Upgrade {
             steps.all().isEmpty() ? done(going, target) : notes,
             opens()),
         Optional.empty());
+  }
+
+  private Optional<Refusal> room(List<HostSpec> going, Set<String> drained) {
+    return admission.room(
+        new Waves(hosts, found.occupancy(), wanted.atOnce())
+            .of(going.stream().filter(host -> drained.contains(host.nodeName())).toList()),
+        going.stream().filter(hosts::isMarked).map(HostSpec::nodeName).collect(Collectors.toSet()));
   }
 
   private Outcome refused(

@@ -8,6 +8,8 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.ComponentDifferences;
+import io.kubegraft.plan.controlplane.Drift;
+import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Capacity;
@@ -99,6 +101,19 @@ final class UpgradeAdmission {
                 ComponentDifferences.lost(running, state.settings(), found.verdicts()::refuse)
                     .stream())
             .toList();
+  }
+
+  /// Each new API server gets its `--etcd-servers` from there.
+  Optional<Refusal> staleEndpoints() {
+    return Drifts.etcdEndpoints(state).stream()
+        .map(Drift::what)
+        .reduce((one, other) -> one + "\n" + other)
+        .map(what ->
+            new Refusal(
+                Code.COMPONENTS_DIFFER,
+                "an upgrade creates the API servers anew from ConfigMap kubeadm-config, which is out of date:\n"
+                    + what,
+                Next.kubegraft("plan").as("shows how apply puts that right")));
   }
 
   private Optional<Refusal> unfinished() {
@@ -273,10 +288,16 @@ final class UpgradeAdmission {
     return Optional.empty();
   }
 
-  private static Next mend(HostSpec host, KubeletSetup kubelet, List<String> refused) {
+  private Next mend(HostSpec host, KubeletSetup kubelet, List<String> refused) {
     Optional<String> config = kubelet.config();
     Next flags =
-        Next.on(host.name(), "systemctl cat kubelet").as("shows where its flags come from");
+        Next.on(host.name(), "systemctl cat kubelet")
+            .as("shows where its settings come from; restart it after a change")
+            .then(
+                kubelet.isOfKubeadm() && found.controlPlanes().containsKey(host.name())
+                    ? Next.kubectl("-n kube-system edit configmap kubelet-config")
+                        .as("a feature gate must go from there, too")
+                    : Next.none());
     return refused.contains(CGROUP_1) && config.isPresent()
         ? Next.on(
                 host.name(),
@@ -336,7 +357,8 @@ final class UpgradeAdmission {
   }
 
   /// @param waves nodes that are empty at the same time
-  Optional<Refusal> room(List<List<HostSpec>> waves) {
+  /// @param returning nodes that an interrupted run has left cordoned: their turn is the first
+  Optional<Refusal> room(List<List<HostSpec>> waves, Set<String> returning) {
     if (wanted.pending()) {
       return Optional.empty();
     }
@@ -344,7 +366,9 @@ final class UpgradeAdmission {
         waves.stream()
             .map(wave -> wave.stream().map(HostSpec::nodeName).collect(Collectors.toSet()))
             .toList();
-    List<List<PodInfo>> pods = Capacity.withoutEach(found.occupancy(), state, nodes);
+    List<List<PodInfo>> pods =
+        Capacity.withoutEach(
+            found.occupancy(), state, nodes, node -> returning.contains(node.name()));
     Map<String, List<PodInfo>> without = new TreeMap<>();
     for (int i = 0; i < nodes.size(); i++) {
       if (!pods.get(i).isEmpty()) {

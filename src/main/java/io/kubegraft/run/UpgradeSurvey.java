@@ -182,7 +182,8 @@ public final class UpgradeSurvey {
         controlPlanes,
         members,
         silent,
-        new ReleaseSurvey(trials, state, running, kubelets, controlPlanes)
+        new ReleaseSurvey(
+                trials, state, running, kubelets, controlPlanes, surroundings.kubeletGates())
             .verdicts(wanted.to(), releases, companions),
         use,
         surroundings,

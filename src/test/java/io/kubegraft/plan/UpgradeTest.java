@@ -444,6 +444,22 @@ class UpgradeTest {
   }
 
   @Test
+  void aNodeThatAKilledRunLeftCordonedHasRoomForTheNextOnesPods() {
+    for (String node : world.kubelets.keySet()) {
+      if (!node.equals("w-1")) {
+        world.pods.add(
+            pod("big-" + node, node, Optional.of(new PodInfo.Owner("StatefulSet", "big")), 6));
+      }
+    }
+    world.cordoned.add("w-1");
+    assertRefused(world.plan("1.36"), "the other nodes have no room for");
+
+    world.marked.add("w-1");
+
+    assertThat(world.plan("1.36").refusals()).isEmpty();
+  }
+
+  @Test
   void theKubeadmThatWouldReplaceCoreDnsNeverUpgradesAControlPlane() {
     UpgradeWorld old = new UpgradeWorld("v1.30.14").has("v1.31.4");
     assertRefused(old.plan("1.31"), "not in releases: 1.32");

@@ -115,6 +115,7 @@ final class UpgradeWorld {
     cluster.servers.clear();
     cluster.members.clear();
     cluster.coordinator = "cp-1";
+    cluster.endpoints = Stream.of(21, 22, 23).map(UpgradeWorld::url).toList();
     int last = 21;
     for (String name : CONTROL_PLANES) {
       planes.append(name).append(" ip=10.200.70.").append(last).append('\n');
@@ -134,6 +135,10 @@ final class UpgradeWorld {
     config = version;
     kubeProxy = Optional.of(version);
     spec = Specs.of(planes + "[etcd:children]\nkube_control_plane\n" + workers);
+  }
+
+  private static String url(int address) {
+    return "https://10.200.70." + address + ":2379";
   }
 
   /// What a host says of its kubelet.
@@ -218,7 +223,10 @@ final class UpgradeWorld {
       cluster.etcdVersion = member.getValue();
       cluster.member("etcd-" + member.getKey(), last++);
     }
-    alone.ifPresent(address -> cluster.member("etcd-store", address));
+    alone.ifPresent(address -> {
+      cluster.member("etcd-store", address);
+      cluster.endpoints = Stream.of(21, 22, 23, address).map(UpgradeWorld::url).toList();
+    });
     last = 21;
     for (String name : kubelets.keySet()) {
       Map<String, String> labels = new HashMap<>();
@@ -268,7 +276,7 @@ final class UpgradeWorld {
                 silent,
                 new Verdicts(damaged, refused, components, unasked, glibc),
                 new ApiUse(deprecated, unread, webhooks),
-                new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, caEnds),
+                new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds),
                 releases,
                 companions),
             new UpgradeRequest(

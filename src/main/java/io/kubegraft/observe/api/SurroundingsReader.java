@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.cluster.Surroundings.StoredAlpha;
+import io.kubegraft.observe.call.KubeletConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,7 +13,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +20,6 @@ import java.util.stream.Stream;
 record SurroundingsReader(KubernetesClient client, CoreDns dns) {
   /// So long are the certificates valid that an upgrade renews.
   private static final Duration RENEWED = Duration.ofDays(365);
-
-  private static final Pattern ACCEPTS_CGROUP_1 = Pattern.compile("(?m)^failCgroupV1: *false\\b");
 
   /// An API server has registered what it serves itself, and nothing else, with this label.
   private static final String BUILT_IN =
@@ -32,6 +30,11 @@ record SurroundingsReader(KubernetesClient client, CoreDns dns) {
   private static final String OF_SERVERS = "internal.apiserver.k8s.io";
 
   Surroundings read(Instant caEnds, Instant now) {
+    KubeletConfig kubelets =
+        KubeletConfig.of(
+            json("/api/v1/namespaces/kube-system/configmaps/kubelet-config")
+                .at("/data/kubelet")
+                .asText());
     return new Surroundings(
         dns.read(),
         alpha(),
@@ -39,12 +42,8 @@ record SurroundingsReader(KubernetesClient client, CoreDns dns) {
             .map(driver -> driver.at("/metadata/name").asText())
             .sorted()
             .toList(),
-        ACCEPTS_CGROUP_1
-            .matcher(
-                json("/api/v1/namespaces/kube-system/configmaps/kubelet-config")
-                    .at("/data/kubelet")
-                    .asText())
-            .find(),
+        kubelets.acceptsCgroup1(),
+        kubelets.gates(),
         Optional.of(caEnds)
             .filter(end -> end.isBefore(now.plus(RENEWED)))
             .map(end -> LocalDate.ofInstant(end, ZoneOffset.UTC)));

@@ -2,6 +2,7 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.Installed;
 import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.observe.call.KubeletConfig;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -10,15 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /// Reads how a host's kubelet is started: one script, one round trip.
 public final class KubeletProbe {
@@ -58,19 +54,18 @@ public final class KubeletProbe {
           host + ": reading how its kubelet is started stopped early",
           Next.on(host, "systemctl status kubelet"));
     }
-    Map<?, ?> config = config(single.getOrDefault("config", ""));
-    Map<String, Boolean> gates = new HashMap<>();
-    if (config.get("featureGates") instanceof Map<?, ?> set) {
-      set.forEach(
-          (gate, on) -> gates.put(String.valueOf(gate), Boolean.parseBoolean(String.valueOf(on))));
-    }
+    KubeletConfig config =
+        KubeletConfig.of(
+            new String(
+                Base64.getMimeDecoder().decode(single.getOrDefault("config", "")),
+                StandardCharsets.UTF_8));
     return new KubeletSetup(
         single.getOrDefault("program", ""),
         Optional.ofNullable(single.get("owner")),
         arguments,
-        gates,
+        config.gates(),
         (int) number(single.getOrDefault("cgroup", "")),
-        "false".equals(String.valueOf(config.get("failCgroupV1"))),
+        config.acceptsCgroup1(),
         number(single.getOrDefault("free", "")),
         single.getOrDefault("glibc", ""),
         pauseFlagIn,
@@ -91,17 +86,5 @@ public final class KubeletProbe {
 
   private static long number(String text) {
     return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
-  }
-
-  /// What can't be understood sets nothing: the kubelet that runs would not have started with it.
-  private static Map<?, ?> config(String base64) {
-    try {
-      Object read =
-          new Yaml(new SafeConstructor(new LoaderOptions()))
-              .load(new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
-      return read instanceof Map<?, ?> map ? map : Map.of();
-    } catch (YAMLException | IllegalArgumentException e) {
-      return Map.of();
-    }
   }
 }

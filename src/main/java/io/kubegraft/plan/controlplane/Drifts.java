@@ -65,6 +65,14 @@ public final class Drifts {
         new Place.ApiServer(server.node()), "--etcd-servers", server.etcdServers(), etcd);
   }
 
+  /// The same of the list in kubeadm's configuration; it has none where kubeadm runs etcd.
+  public static List<Drift> etcdEndpoints(ClusterState state) {
+    List<String> endpoints = state.settings().etcdEndpoints();
+    return endpoints.isEmpty()
+        ? List.of()
+        : compare(new Place.KubeadmConfig(), "its list of etcd endpoints", endpoints, state.etcd());
+  }
+
   private static List<Drift> compare(Place where, String list, List<String> has, EtcdState etcd) {
     if (etcd.members().isEmpty()) {
       return List.of();
@@ -115,12 +123,7 @@ public final class Drifts {
   }
 
   private void kubeadmConfig() {
-    List<String> endpoints = state.settings().etcdEndpoints();
-    if (!endpoints.isEmpty()) {
-      drifts.addAll(
-          compare(
-              new Place.KubeadmConfig(), "its list of etcd endpoints", endpoints, state.etcd()));
-    }
+    drifts.addAll(etcdEndpoints(state));
     if (sansNameControlPlanes()) {
       lacks(
           new Place.KubeadmConfig(),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Whether the pods of leaving nodes have room on those that stay.
@@ -33,7 +34,8 @@ public final class Capacity {
   /// @return the pods for which there is no room
   public static List<PodInfo> without(
       Occupancy occupancy, ClusterState state, Set<String> leaving) {
-    List<Place> places = places(occupancy, state, leaving);
+    List<Place> places =
+        places(occupancy, state, node -> !leaving.contains(node.name()) && !node.unschedulable());
     return again(occupancy.pods(), leaving).stream()
         .filter(pod -> !isTied(pod, state, leaving))
         .sorted(
@@ -47,11 +49,15 @@ public final class Capacity {
   /// The same for groups of nodes that are away one after the other, each of which comes back
   /// before the next one leaves.
   ///
+  /// @param returning nodes that are cordoned now, and take pods again before any other leaves
   /// @return for each group the pods for which there is no room meanwhile
   public static List<List<PodInfo>> withoutEach(
-      Occupancy occupancy, ClusterState state, List<Set<String>> groups) {
+      Occupancy occupancy,
+      ClusterState state,
+      List<Set<String>> groups,
+      Predicate<Node> returning) {
     List<Place> places =
-        places(occupancy, state, Set.of()).stream()
+        places(occupancy, state, returning.or(node -> !node.unschedulable())).stream()
             .sorted(Comparator.comparingLong((Place place) -> place.free.memory()).reversed())
             .toList();
     List<List<PodInfo>> without = new ArrayList<>();
@@ -107,12 +113,12 @@ public final class Capacity {
         || pod.nodes().contains(node.labels().getOrDefault("kubernetes.io/hostname", node.name()));
   }
 
-  private static List<Place> places(Occupancy occupancy, ClusterState state, Set<String> leaving) {
+  private static List<Place> places(Occupancy occupancy, ClusterState state, Predicate<Node> open) {
     Map<String, List<PodInfo>> pods =
         occupancy.pods().stream().collect(Collectors.groupingBy(PodInfo::node));
     List<Place> places = new ArrayList<>();
     for (Node node : state.nodes()) {
-      if (!leaving.contains(node.name()) && !node.unschedulable() && node.ready().isHealthy()) {
+      if (open.test(node) && node.ready().isHealthy()) {
         Resources taken =
             Resources.sum(
                 pods.getOrDefault(node.name(), List.of()).stream()

@@ -14,6 +14,7 @@ import io.kubegraft.release.Release;
 import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,21 +107,22 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
             && wanted.to().minor().equals(from.minor())
             && lacking.releases().getFirst().minor().equals(from.minor())
             && wanted.to().exactly().orElse(from).equals(from);
-    return hosts.all().stream()
+    Map<Architecture, HostSpec> sources = new EnumMap<>(Architecture.class);
+    hosts.all().stream()
         .filter(host -> runs && hosts.isControlPlane(host) && hosts.isReached(host))
         .filter(host -> versions.kubelet(host.nodeName()).equals(from))
-        .findFirst()
-        .map(host ->
-            Next.kubegraft(
-                    Stream.concat(
-                            Stream.of(
-                                "fetch " + from.numbers(),
-                                "--into " + Shell.word(wanted.folder()),
-                                "--from-node " + Shell.word(host.name())),
-                            wanted.companions().words().stream())
-                        .collect(Collectors.joining(" ")))
-                .as("or this, without a network"))
-        .orElse(Next.none());
+        .forEach(host -> hosts.architecture(host).ifPresent(it -> sources.putIfAbsent(it, host)));
+    return sources.keySet().containsAll(lacking.machines())
+        ? Next.all(sources.values().stream().map(host -> fromNode(host, from)))
+        : Next.none();
+  }
+
+  private Next fromNode(HostSpec host, Version version) {
+    List<String> words = new ArrayList<>(List.of("fetch " + version.numbers()));
+    words.add("--into " + Shell.word(wanted.folder()));
+    words.add("--from-node " + Shell.word(host.name()));
+    words.addAll(wanted.companions().words());
+    return Next.kubegraft(String.join(" ", words)).as("or this, without a network");
   }
 
   private Next fetch(List<String> versions, List<Architecture> machines) {

@@ -4,8 +4,15 @@ pid=$(systemctl show -p MainPID kubelet.service 2>/dev/null | sed 's/.*=//')
 program=$(systemctl cat kubelet.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1)
 echo "program $program"
 echo "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/owner \1/p' | head -n 1
+# kubeadm 1.35 takes this flag out of its file, and restarts no kubelet: the next one will not have it.
+settings() {
+  systemctl cat kubelet.service 2>/dev/null
+  systemctl cat kubelet.service 2>/dev/null | sed -n 's/^EnvironmentFile=-\{0,1\}//p' | while read -r f; do cat "$f" 2>/dev/null; done
+}
+gone='/^--pod-infra-container-image/d'
+! settings | grep -q -e '^[^#]*--pod-infra-container-image' || gone=
 if [ "${pid:-0}" != 0 ]; then
-  tr '\n\000' ' \n' <"/proc/$pid/cmdline" | sed -n '2,$s/^/argument /p'
+  tr '\n\000' ' \n' <"/proc/$pid/cmdline" | sed -n -e "$gone" -e '2,$s/^/argument /p'
 fi
 config=$(tr '\n\000' ' \n' <"/proc/${pid:-0}/cmdline" 2>/dev/null | sed -n 's/^--config=//p' | tail -n 1)
 [ ! -r "$config" ] || echo "config $(base64 <"$config" | tr -d '\n')"

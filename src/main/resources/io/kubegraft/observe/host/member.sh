@@ -9,6 +9,8 @@ if [ ! -x "$program" ] || [ ! -r /etc/etcd.env ]; then
   echo 'foreign is not run by etcd.service with /etc/etcd.env'
 elif [ "${program##*/}" != etcd ] || [ "$(head -c 2 "$program")" = '#!' ]; then
   echo "foreign is started by $program, as for a container"
+elif [ -e /etc/etcd-events.env ]; then
+  echo 'foreign shares its program with the etcd for events, which would get it unchecked at its next start'
 else
   readlink -f "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/foreign is from the package \1/p'
 fi

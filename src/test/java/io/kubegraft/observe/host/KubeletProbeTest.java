@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.call.ObserveException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What a host tells of how its kubelet is started.
 class KubeletProbeTest {
@@ -57,6 +60,23 @@ class KubeletProbeTest {
     assertThat(setup.gates()).isEmpty();
     assertThat(setup.acceptsCgroup1()).isFalse();
     assertThat(setup.owner()).isEmpty();
+  }
+
+  /// By kubeadm, or by a run that was killed before the restart.
+  @Test
+  void aPauseFlagThatWasTakenOutSinceTheStartDoesNotCount(@TempDir Path folder) {
+    String flag = "--pod-infra-container-image=registry.k8s.io/pause:3.10";
+    RootedHost host = new RootedHost("k8s-node1", folder);
+    host.tool(
+        "systemctl",
+        "case $1 in show) echo MainPID=7 ;; cat) echo EnvironmentFile=/etc/own.env ;; esac");
+    host.process(7, "kubelet", flag, "--v=2");
+    host.file("/etc/own.env", "ARGS=" + flag);
+    assertThat(KubeletProbe.read(host).arguments()).containsExactly(flag, "--v=2");
+
+    host.file("/etc/own.env", "ARGS=");
+
+    assertThat(KubeletProbe.read(host).arguments()).containsExactly("--v=2");
   }
 
   @Test

@@ -33,6 +33,15 @@ class MemberProbeTest {
     assertThat(MemberProbe.read(host).foreign()).contains("is from the package etcd-server");
   }
 
+  @Test
+  void aProgramThatASecondEtcdRunsIsNotReplaced() {
+    RootedHost host = member();
+    host.file("/usr/local/bin/etcd", "ELF");
+    host.file("/etc/etcd-events.env", "ETCD_NAME=etcd1-events\n");
+
+    assertThat(MemberProbe.read(host).foreign().orElseThrow()).contains("the etcd for events");
+  }
+
   /// Killed after the file was changed, and before the restart.
   @Test
   void theOldApiIsOnWhileTheFileOrTheProcessSaysSo() {
