@@ -2,6 +2,8 @@ package io.kubegraft.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -16,7 +18,7 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
   void aServiceThatDoesNotStartComesBackAndTheOldApisLogIsClearedFirst(Lab lab) {
     String inventory = "examples/4-add-etcd.ini";
     lab.ofEra(FROM, false);
-    Kubegraft kubegraft = new Kubegraft(lab, here);
+    Kubegraft kubegraft = kubegraft(lab, here);
     // As Kubespray up to v2.30 has it; new members get the same.
     lab.must("k8s-node1", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env");
     kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
@@ -26,10 +28,17 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
     lab.spreadImages();
     acceptCgroup1(lab, "/etc/kubernetes/kubelet-config.yaml", THREE);
 
-    try (Oracle _ = new Oracle(lab)) {
+    try (Served _ = mirror(lab);
+        Oracle _ = new Oracle(lab)) {
       lab.must("k8s-node2", V2 + "theirs -X PUT -d value=1");
-      assertThat(kubegraft.run(upgrade).oneLine()).contains("has keys of version 2 of etcd's API");
-      lab.must("k8s-node2", V2 + "theirs -X DELETE");
+      LocalProgram.Ended stopped = kubegraft.run(upgrade);
+      assertThat(stopped.oneLine()).contains("has keys of version 2 of etcd's API");
+      String listing = stopped.advice("ETCDCTL_API=2");
+      assertThat(lab.in(Map.of(), List.of("sh", "-c", listing)).await().mustBeOk())
+          .isEqualTo("/theirs\n");
+      lab.in(Map.of(), List.of("sh", "-c", listing.replaceFirst("ls -r", "rm -r /theirs")))
+          .await()
+          .mustBeOk();
 
       LocalProgram.Ended failed = kubegraft.run(upgrade);
 
@@ -42,7 +51,7 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
 
       lab.must("k8s-node1", "sed -i /ETCD_FEATURE_GATES/d /etc/etcd.env");
       lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
-      Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
+      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
       kills.until(upgrade);
 
       assertThat(kills.kinds()).contains("new-etcd", "control-plane");

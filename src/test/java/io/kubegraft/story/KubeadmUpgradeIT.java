@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,7 +14,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
   @Test
   void aClusterOfKubeadmWithPackagesArrivesAndTakesAControlPlaneAfterwards(Lab lab) {
     lab.ofEra(FROM, true);
-    Kubegraft kubegraft = new Kubegraft(lab, here);
+    Kubegraft kubegraft = kubegraft(lab, here);
     String inventory = inventory(THREE);
     kubegraft
         .run("endpoint", "k8s-api.local:6443", "--local-proxy", "--yes", "-i", inventory)
@@ -21,8 +22,10 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
     lab.spreadImages();
     if (hasCgroup1(lab)) {
-      assertThat(kubegraft.run(upgrade(inventory)).oneLine())
-          .contains("edit configmap kubelet-config");
+      try (Served _ = mirror(lab)) {
+        assertThat(kubegraft.run(upgrade(inventory)).oneLine())
+            .contains("edit configmap kubelet-config");
+      }
       lab.must(
           Lab.CONTROL_PLANE,
           "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
@@ -33,8 +36,24 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     String before = lab.must("k8s-node2", certificate);
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
 
-    try (Oracle _ = new Oracle(lab)) {
-      Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
+    // 3.5 takes this flag, and 3.6 does not.
+    changeEtcd(lab, "s/^    - etcd$/&\\n    - --enable-v2=false/");
+
+    try (Served _ = mirror(lab);
+        Oracle _ = new Oracle(lab)) {
+      LocalProgram.Ended failed = kubegraft.run(upgrade(inventory));
+
+      assertThat(failed.oneLine())
+          .as("%s", failed)
+          .contains("did not come up as v3.6", "ends after each start", "runs there again")
+          .contains("flag provided but not defined: -enable-v2");
+    }
+
+    changeEtcd(lab, "/--enable-v2/d");
+
+    try (Served _ = mirror(lab);
+        Oracle _ = new Oracle(lab)) {
+      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
       kills.until(upgrade(inventory));
 
       assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
@@ -51,6 +70,23 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
 
     assertThat(lab.must("k8s-node6", "kubelet --version; cat /etc/kubernetes/manifests/etcd.yaml"))
         .contains("Kubernetes v1.35", "/etcd:3.6.");
+  }
+
+  /// Of the member whose turn is the first.
+  private static void changeEtcd(Lab lab, String sed) {
+    String process = "pgrep -x etcd || :";
+    String old = lab.must(Lab.CONTROL_PLANE, process);
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "cd /etc/kubernetes && sed '%s' manifests/etcd.yaml >next && mv next manifests/etcd.yaml"
+            .formatted(sed));
+    Lab.until(
+        "etcd's restart",
+        Duration.ofMinutes(3),
+        () ->
+            !List.of("", old).contains(lab.must(Lab.CONTROL_PLANE, process))
+                && lab.sh(Lab.CONTROL_PLANE, "curl -fsk https://127.0.0.1:6443/readyz").exit()
+                    == 0);
   }
 
   private String inventory(List<String> controlPlanes) {

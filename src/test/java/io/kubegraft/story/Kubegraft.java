@@ -26,6 +26,9 @@ final class Kubegraft {
   private final Path state;
   private final Map<String, String> environment = new HashMap<>();
 
+  /// Variables that the lab's own scripts must not see.
+  private final List<String> own = new ArrayList<>();
+
   /// Folders of runs that were there when the last one was started.
   private final Set<Path> before = new HashSet<>();
 
@@ -42,14 +45,23 @@ final class Kubegraft {
     Kubegraft other = new Kubegraft(lab, state);
     other.environment.putAll(environment);
     other.environment.put(variable, value);
+    other.own.addAll(own);
     return other;
+  }
+
+  /// From now on it keeps downloads there.
+  Kubegraft caching(Path folder) {
+    own.add("XDG_CACHE_HOME=" + folder);
+    return this;
   }
 
   LocalProgram.Running start(String... words) {
     before.clear();
     before.addAll(runs());
     // Whoever runs the tests in the background has SIGINT ignored, and so would their children.
-    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT", "./kubegraft"));
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
+    command.addAll(own);
+    command.add("./kubegraft");
     command.addAll(List.of(words));
     return lab.in(environment, command);
   }

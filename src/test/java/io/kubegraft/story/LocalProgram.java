@@ -38,6 +38,16 @@ final class LocalProgram {
       return said().replaceAll("\\s+", " ");
     }
 
+    /// The first command that it advises and that has these words.
+    String advice(String words) {
+      return said()
+          .lines()
+          .filter(line -> line.contains(words))
+          .map(line -> line.strip().replaceFirst("^Next: +", ""))
+          .findFirst()
+          .orElseThrow(() -> new AssertionError("no advice with `" + words + "`: " + this));
+    }
+
     @Override
     public String toString() {
       return String.join(" ", command)

@@ -3,18 +3,26 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What stories from Kubernetes 1.34 to 1.35 have in common: there etcd goes from 3.5 to 3.6.
+/// What stories from Kubernetes 1.34 to 1.35 have in common: there etcd goes from 3.5 to 3.6, and
+/// what the way needs is downloaded from a mirror that the inventory's variables name.
 abstract class UpgradeWithEtcd {
   static final String FROM = "1.34";
   static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
 
+  private static final String PORT = "8471";
+  private static final String MIRROR = "http://127.0.0.1:" + PORT;
+
   @TempDir static Path releases;
+  @TempDir static Path mirror;
+  @TempDir Path cache;
   @TempDir Path here;
   @TempDir Path there;
 
@@ -23,6 +31,13 @@ abstract class UpgradeWithEtcd {
     // The first time this builds the older one, with more patience than `up` gets.
     lab.release(FROM, releases);
     lab.release("1.35", releases);
+    LocalProgram.run(
+            List.of(
+                "bash",
+                "src/test/resources/mirror-releases.sh",
+                releases.toString(),
+                mirror.toString()))
+        .mustBeOk();
   }
 
   @AfterAll
@@ -30,13 +45,37 @@ abstract class UpgradeWithEtcd {
     lab.usual();
   }
 
+  interface Served extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /// In the lab's network, so only while that lab is up.
+  static Served mirror(Lab lab) {
+    String serve = "exec timeout 2h python3 -m http.server -b 127.0.0.1 -d \"$0\" " + PORT;
+    LocalProgram.Running server = lab.in(Map.of(), List.of("sh", "-c", serve, mirror.toString()));
+    Lab.until(
+        "the mirror",
+        Duration.ofSeconds(30),
+        () ->
+            lab.in(Map.of(), List.of("curl", "-fs", "--noproxy", "*", MIRROR)).await().exit() == 0);
+    return () -> {
+      server.signal("TERM");
+      server.await(Duration.ofSeconds(10));
+    };
+  }
+
+  Kubegraft kubegraft(Lab lab, Path state) {
+    return new Kubegraft(lab, state).with("no_proxy", "127.0.0.1").caching(cache);
+  }
+
   static String[] upgrade(String inventory, String... more) {
     return Stream.concat(
             Stream.of(
                 "upgrade",
                 "--to=1.35",
-                "--programs",
-                releases.toString(),
+                "-e",
+                "files_repo=%1$s kube_image_repo=%1$s".formatted(MIRROR),
                 "-i",
                 inventory,
                 "--yes"),

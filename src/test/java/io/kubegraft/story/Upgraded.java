@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -107,6 +108,7 @@ abstract class Upgraded {
     Kubegraft kubegraft = new Kubegraft(lab, here);
     String stored = "upgraded-" + System.nanoTime();
     lab.kubectl("create", "configmap", stored, "--from-literal=written=before");
+    String settings = settings(lab);
     Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
     try (Oracle _ = new Oracle(lab)) {
       kills.until(upgrade(BUT_ONE));
@@ -125,10 +127,39 @@ abstract class Upgraded {
             "uncordon");
     assertThat(lab.kubectl("get", "configmap", stored, "-o", "jsonpath={.data.written}"))
         .isEqualTo("before");
+    assertThat(settings(lab)).isEqualTo(settings);
+  }
+
+  /// What Kubespray has changed after kubeadm, and kubeadm could write anew.
+  private static String settings(Lab lab) {
+    return lab.kubectl(
+            "-n",
+            "kube-system",
+            "get",
+            "configmap/kube-proxy",
+            "configmap/coredns",
+            "-o",
+            "jsonpath={..data}")
+        + lab.must("k8s-node2", "grep server: /etc/kubernetes/*.conf")
+        + lab.must(Lab.CONTROL_PLANE, "grep server: /etc/kubernetes/*.conf");
+  }
+
+  /// The stories after this one upgrade the last worker with these files.
+  @Test
+  @Order(3)
+  void whatIsNotInTheFolderIsTakenFromAControlPlane(Lab lab, @TempDir Path state) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    LocalProgram.run(List.of("find", releases.toString(), "-mindepth", "1", "-delete")).mustBeOk();
+
+    String advice = kubegraft.run(upgrade()).advice("--from-node");
+    String taken =
+        kubegraft.run(advice.replaceFirst("^kubegraft (.*?) +#.*", "$1").split(" ")).mustBeOk();
+
+    assertThat(taken).contains("7 of 7 files are new").containsPattern("containerd v2.3.* is new");
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void aNodeThatABudgetHoldsTakesPodsAgain(Lab lab, @TempDir Path state) {
     lab.kubectl("label", "node", "k8s-node6", "pinned=here");
     create(lab, PINNED);
@@ -146,7 +177,7 @@ abstract class Upgraded {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void aWorkloadThatDoesNotComeBackIsWaitedForUntilTheOperatorSaysNo(Lab lab, @TempDir Path state) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     lab.kubectl("label", "node", "k8s-node6", "pinned-");
@@ -161,7 +192,7 @@ abstract class Upgraded {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void everyNodeHasArrived(Lab lab, @TempDir Path state) {
     assertThat(
             lab.kubectl(
@@ -186,6 +217,17 @@ abstract class Upgraded {
         .matches("(containerd://2\\.3\\.\\d+ ?){6}");
     assertThat(lab.kubectl("-n", "kube-system", "get", "deployment", "coredns", "-o", "wide"))
         .contains("coredns:v1.14.");
+    assertThat(
+            lab.kubectl(
+                "-n",
+                "kube-system",
+                "get",
+                "pods",
+                "-l",
+                "k8s-app=kube-proxy",
+                "-o",
+                "jsonpath={..spec..image}"))
+        .matches("(registry\\.k8s\\.io/kube-proxy:v1\\.36\\.\\d+ ?){6}");
     LocalProgram.Ended again = new Kubegraft(lab, state).run(upgrade());
     assertThat(again.exit()).as("%s", again).isEqualTo(0);
     assertThat(again.out()).contains("No changes").contains("Kubernetes v1.36");
