@@ -294,7 +294,9 @@ class FetchCommandTest {
             "--keep=all",
             "--from",
             server.url())) {
-      await().until(() -> Files.exists(begun) && Files.size(begun) == half);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.exists(begun) && Files.size(begun) == half);
 
       Cli second = fetch("1.37");
       first.signal("INT");

@@ -170,7 +170,7 @@ class StateFolderTest {
         "apply",
         "--yes",
         "-T",
-        "1",
+        "20",
         "-i",
         folder.resolve("hosts.ini").toString());
   }

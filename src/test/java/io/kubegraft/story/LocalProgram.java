@@ -43,7 +43,7 @@ final class LocalProgram {
       return said()
           .lines()
           .filter(line -> line.contains(words))
-          .map(line -> line.strip().replaceFirst("^Next: +", ""))
+          .map(line -> line.replaceFirst(".*Next: ", "").strip())
           .findFirst()
           .orElseThrow(() -> new AssertionError("no advice with `" + words + "`: " + this));
     }
