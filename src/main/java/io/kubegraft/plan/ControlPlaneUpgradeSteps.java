@@ -49,11 +49,18 @@ record ControlPlaneUpgradeSteps(
                       !common && host.equals(changed.getFirst()),
                       !EtcdHosts.isExternal(state)),
                   new Disruption.Restarts("the API server", host.name()),
-                  all.size() == 1
-                      ? "it is the only one: the API is away for some seconds"
-                      : "the others serve meanwhile",
+                  why(
+                      all.size(),
+                      host.equals(changed.getLast()) && versions.changesKubeProxy(version)),
                   last));
     }
     return last;
+  }
+
+  private static String why(int servers, boolean kubeProxy) {
+    return (servers == 1
+            ? "it is the only one: the API is away for about 20 s"
+            : "the others serve meanwhile")
+        + (kubeProxy ? "; then kube-proxy gets its new image, and is restarted on every node" : "");
   }
 }
