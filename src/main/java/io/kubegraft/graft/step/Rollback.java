@@ -2,6 +2,7 @@ package io.kubegraft.graft.step;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.observe.call.ApiWords;
+import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.remote.RemoteException;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ public final class Rollback {
       return back.get()
           .map(why -> old + " was put back, and is not well either: " + why)
           .orElse(old + " runs there again.");
-    } catch (RemoteException e) {
+    } catch (RemoteException | ObserveException e) {
       return old + " could not be put back: " + e.getMessage();
     } catch (KubernetesClientException e) {
       return old + " could not be put back: " + ApiWords.of(e);

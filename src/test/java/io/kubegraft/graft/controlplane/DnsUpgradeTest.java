@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.observe.api.FakeApi;
+import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.CompanionAction;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +22,10 @@ class DnsUpgradeTest extends AgainstFakeApi {
 
   /// @param updated how many of its two pods ever get the image of the Deployment
   private static DnsUpgrade upgrade(int updated) {
+    return upgrade(api, updated);
+  }
+
+  private static DnsUpgrade upgrade(KubeApi through, int updated) {
     fake.put(
         CONFIG,
         """
@@ -34,7 +41,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
         """
             .formatted(OLD, updated));
     return new DnsUpgrade(
-        api, new CompanionAction.Dns("v1.36.3", "v1.14.6", NEW, OLD), Duration.ofMillis(200));
+        through, new CompanionAction.Dns("v1.36.3", "v1.14.6", NEW, OLD), Duration.ofMillis(200));
   }
 
   @Test
@@ -46,6 +53,21 @@ class DnsUpgradeTest extends AgainstFakeApi {
 
     assertThat(upgrade.check()).isTrue();
     assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.14.6");
+  }
+
+  @Test
+  void whereTheApiDoesNotTakeTheOldImageBothFailuresAreTold() {
+    try (KubeApi impatient = fake.api(Duration.ofSeconds(3))) {
+      DnsUpgrade upgrade = upgrade(impatient, 1);
+      fake.refusing(call ->
+          Optional.of(new FakeApi.Refusal(503, 0))
+              .filter(
+                  _ -> !call.startsWith("GET") && fake.get(DEPLOYMENT).toString().contains(NEW)));
+
+      assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
+          .hasMessageContainingAll(
+              "CoreDNS v1.14.6 did not get ready", OLD + " could not be put back");
+    }
   }
 
   @Test
