@@ -7,10 +7,10 @@ import io.kubegraft.graft.RootedHost;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.Companions;
-import io.kubegraft.release.Fetch;
 import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.ReleaseFolder;
+import io.kubegraft.release.SilentWatcher;
 import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
 import io.kubegraft.remote.RemoteException;
@@ -69,7 +69,7 @@ class FetchFromNodeTest {
 
   private FetchFromNode.Taken take(String version) {
     return new FetchFromNode(host, folder, Companions.USUAL, it -> Next.kubegraft("fetch " + it))
-        .take(AskedRelease.of(version, _ -> Next.none()), new Unwatched());
+        .take(AskedRelease.of(version, _ -> Next.none()), new SilentWatcher());
   }
 
   private List<Release> releases() throws IOException {
@@ -166,16 +166,5 @@ class FetchFromNodeTest {
 
     assertThat(ran.exit()).isEqualTo(3);
     assertThat(ran.err()).contains(words);
-  }
-
-  private static final class Unwatched implements Fetch.Watcher {
-    @Override
-    public void arrived(Path file, long here, long size) {}
-
-    @Override
-    public void fetched(Path file, long size) {}
-
-    @Override
-    public void brokeOff(Path file, Trouble why) {}
   }
 }

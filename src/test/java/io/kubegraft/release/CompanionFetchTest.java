@@ -37,22 +37,11 @@ class CompanionFetchTest {
     server.close();
   }
 
-  private static final class Silent implements Fetch.Watcher {
-    @Override
-    public void arrived(Path file, long here, long size) {}
-
-    @Override
-    public void fetched(Path file, long size) {}
-
-    @Override
-    public void brokeOff(Path file, Trouble why) {}
-  }
-
   private boolean fetch(CompanionFile file) {
     try (ReleaseSite github = ReleaseSite.at(server.url(), Map.of(), PATIENCE).orElseThrow();
         ReleaseSite registry =
             ReleaseSite.at(server.url() + "/k8s", Map.of(), PATIENCE).orElseThrow()) {
-      return new CompanionFetch(github, registry, new CompanionFolder(root), new Silent())
+      return new CompanionFetch(github, registry, new CompanionFolder(root), new SilentWatcher())
           .fetch(file, Architecture.ARM64);
     }
   }

@@ -98,8 +98,8 @@ public final class ControlPlaneUpgrade implements Work {
             .allMatch(node -> running.isAt(node, action.version()));
   }
 
-  private String image(String program) {
-    return api.releases().read().repository() + "/" + program + ":" + action.version();
+  private String image(String repository, String program) {
+    return repository + "/" + program + ":" + action.version();
   }
 
   @Override
@@ -108,8 +108,10 @@ public final class ControlPlaneUpgrade implements Work {
     List<ApiServer> servers = planes.apiServers();
     HealthGate gate = new HealthGate(planes, PATIENCE, progress);
     gate.pass(servers, "before " + host.name() + "'s control plane is upgraded");
+    String repository = api.releases().read().repository();
     NeededImages.demand(
-        host, Stream.of(Component.Name.values()).map(name -> image(name.program())).toList());
+        host,
+        Stream.of(Component.Name.values()).map(name -> image(repository, name.program())).toList());
     if (action.stacked()) {
       pinEtcd();
     }
@@ -125,7 +127,7 @@ public final class ControlPlaneUpgrade implements Work {
     await(progress);
     gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
     if (isKubeProxysTurn()) {
-      api.releases().setKubeProxyImage(image("kube-proxy"));
+      api.releases().setKubeProxyImage(image(repository, "kube-proxy"));
     }
     return action.version();
   }

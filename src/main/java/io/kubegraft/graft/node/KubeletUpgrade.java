@@ -8,6 +8,7 @@ import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.Kubelet;
@@ -125,6 +126,7 @@ public final class KubeletUpgrade implements Work {
   private void change(String how) {
     host.must(
         "# change the kubelet's program\n"
+            + RuntimeKind.functions()
             + ReplacedPrograms.functions()
             + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh")
             + how

@@ -8,7 +8,7 @@ tell() {
   version=$("$@" 2>/dev/null | tr ' ' '\n' | grep -E '^v?[0-9]+\.[0-9]+\.[0-9]+' | head -n 1)
   echo "$name ${version:-unknown} $path"
 }
-kubelet=$(systemctl cat kubelet.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1)
+kubelet=$(kubelet_program)
 tell kubelet "$kubelet" --version
 tell kubeadm "${kubelet%/*}/kubeadm" version -o short
 tell kubectl "${kubelet%/*}/kubectl" version --client

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # The kubelet and the programs beside it.
 set -eu
-kubelet=$(systemctl cat kubelet.service | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1)
+kubelet=$(kubelet_program)
 [ -x "$kubelet" ] || { echo 'kubelet.service names no program that is there' >&2; exit 1; }
 
 # An update of a package would bring the old minor version back.

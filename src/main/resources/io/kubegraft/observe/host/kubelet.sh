@@ -1,7 +1,7 @@
 # How this host's kubelet is started, and what another one would find here. Prints one fact a line.
 set -u
 pid=$(systemctl show -p MainPID kubelet.service 2>/dev/null | sed 's/.*=//')
-program=$(systemctl cat kubelet.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1)
+program=$(kubelet_program)
 echo "program $program"
 echo "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/owner \1/p' | head -n 1
 # kubeadm 1.35 takes this flag out of its file, and restarts no kubelet: the next one will not have it.

@@ -1,9 +1,11 @@
 # shellcheck shell=sh
-# Where this host has containerd and runc. Each prints a path, or nothing.
+# Where this host has its kubelet, containerd and runc. Each prints a path, or nothing.
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
-containerd_program() {
-  systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1
+unit_program() {
+  systemctl cat "$1" 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1
 }
+kubelet_program() { unit_program kubelet.service; }
+containerd_program() { unit_program containerd.service; }
 containerd_config() {
   named=$(systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=.* \(--config\|-c\)[ =]\(\/[^ ]*\).*/\2/p' | tail -n 1)
   echo "${named:-/etc/containerd/config.toml}"
