@@ -51,24 +51,30 @@ final class RuntimePods {
     if (ids.isEmpty()) {
       return;
     }
-    host.run(
-        "# remove the pods\n"
-            + LIST
-            + """
-            for pod in %s; do
-              crictl --timeout 30s stopp "$pod" >/dev/null 2>&1
-              crictl --timeout 30s rmp -f "$pod" >/dev/null 2>&1
-            done
-            """
-                .formatted(Shell.words(ids)),
-        LIMIT);
+    Output output =
+        host.run(
+            "# remove the pods\n"
+                + LIST
+                + """
+                for pod in %s; do
+                  crictl --timeout 30s stopp "$pod"
+                  crictl --timeout 30s rmp -f "$pod"
+                done
+                """
+                    .formatted(Shell.words(ids)),
+            LIMIT);
     int left = ids().size();
     if (left > 0) {
       throw new StepException(
           Code.REMOVAL,
-          host.name() + ": " + left + (left == 1 ? " pod" : " pods") + " could not be removed",
+          "%s: %d %s could not be removed%s"
+              .formatted(host.name(), left, left == 1 ? "pod" : "pods", reason(output)),
           Next.on(host.name(), "crictl pods").thenApply());
     }
+  }
+
+  private static String reason(Output output) {
+    return output.tail().isEmpty() ? "" : ": " + output.tail();
   }
 
   private String told(String script) {
@@ -78,7 +84,7 @@ final class RuntimePods {
           Code.REMOVAL,
           host.name()
               + ": its container runtime does not say which pods are there, and they may still run"
-              + (output.tail().isEmpty() ? "" : ": " + output.tail()),
+              + reason(output),
           Next.on(host.name(), "crictl pods")
               .as("must answer: restart the container runtime, or install crictl")
               .thenApply());

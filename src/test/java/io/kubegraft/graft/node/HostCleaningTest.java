@@ -148,6 +148,15 @@ class HostCleaningTest {
   }
 
   @Test
+  void whyAPodStaysIsToldInTheRuntimesWords() {
+    host.tool("crictl", "[ $3 = pods ] || { echo 'deadline exceeded' >&2; exit 1; }; echo a1\n");
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {}))
+        .hasMessageContaining("1 pod could not be removed: deadline exceeded");
+    assertThat(host.has(KUBELET_CONF)).isTrue();
+  }
+
+  @Test
   void aRuntimeWithoutCrictlIsNotTakenForOneWithoutPods() throws Exception {
     Files.delete(host.path("/usr/local/bin/crictl"));
     host.tool("containerd", "exit 0\n");
