@@ -26,17 +26,7 @@ record ControlPlaneUpgradeSteps(
         all.stream().filter(host -> !versions.isControlPlaneAt(host.nodeName(), version)).toList();
     boolean common = versions.isCommonAt(version) && old.size() < all.size();
     List<HostSpec> changed = old.isEmpty() && !common ? List.of(all.getLast()) : old;
-    List<Step> last =
-        old.isEmpty()
-            ? before
-            : Backup.add(
-                    steps,
-                    spec,
-                    state,
-                    "a newer API server may store what an older one does not understand",
-                    before)
-                .map(List::of)
-                .orElse(before);
+    List<Step> last = old.isEmpty() ? before : snapshot(version, before);
     for (HostSpec host : changed) {
       last =
           List.of(
@@ -55,6 +45,16 @@ record ControlPlaneUpgradeSteps(
                   last));
     }
     return last;
+  }
+
+  private List<Step> snapshot(Version version, List<Step> before) {
+    String why = "a newer API server may store what an older one does not understand";
+    boolean begun = versions.newestServer().compareTo(version) >= 0;
+    return (begun
+            ? Backup.addBesideAll(steps, spec, state, why, before)
+            : Backup.add(steps, spec, state, why, before))
+        .map(List::of)
+        .orElse(before);
   }
 
   private static String why(int servers, boolean kubeProxy) {

@@ -9,6 +9,7 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
@@ -60,6 +61,17 @@ class UpgradeTest {
     assertThat(before(plan, "control-plane/cp-2")).contains("snapshot/cp-1", "images/cp-3");
     assertThat(Plans.step(plan, "snapshot/cp-1/2").after()).contains("images/w-3/2");
     assertThat(before(plan, "control-plane/cp-2/2")).contains("snapshot/cp-1/2");
+  }
+
+  @Test
+  void theSnapshotFromBeforeAVersionStaysUntilTheNextVersionBegins() {
+    world.has("v1.37.2").servers.put("cp-2", "v1.36.3");
+
+    assertThat(world.plan("1.37").steps())
+        .extracting(Step::action)
+        .filteredOn(EtcdAction.Snapshot.class::isInstance)
+        .extracting(action -> ((EtcdAction.Snapshot) action).keep())
+        .containsExactly(1000, 5);
   }
 
   @Test

@@ -16,6 +16,9 @@ public final class Backup {
   private static final String FOLDER = "/var/backups/kubegraft";
   private static final int KEPT = 5;
 
+  /// More than a folder ever holds.
+  private static final int ALL = 1000;
+
   private Backup() {}
 
   /// The one that new members wait for.
@@ -30,13 +33,29 @@ public final class Backup {
         checked);
   }
 
-  /// Taken from the first by name of those that are well. Not from the leader: another one may lead
-  /// at any moment, and the plan would be another.
-  ///
   /// @param state with those members alone that may be asked
   /// @return empty if the inventory has the host of none
   public static Optional<Step> add(
       StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
+    return add(steps, spec, state, why, after, KEPT);
+  }
+
+  /// In the middle of a change that can't be taken back: the snapshot from before it must stay,
+  /// however often the run is begun again.
+  public static Optional<Step> addBesideAll(
+      StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
+    return add(steps, spec, state, why + "; no older snapshot is deleted", after, ALL);
+  }
+
+  /// Taken from the first by name of those that are well. Not from the leader: another one may lead
+  /// at any moment, and the plan would be another.
+  private static Optional<Step> add(
+      StepList steps,
+      ClusterSpec spec,
+      ClusterState state,
+      String why,
+      Collection<Step> after,
+      int keep) {
     return state.etcd().voters().stream()
         .filter(EtcdHosts::isStartedVoter)
         .filter(member -> EtcdHosts.hostOf(member, spec, state).isPresent())
@@ -47,7 +66,7 @@ public final class Backup {
             steps.add(
                 EtcdHosts.hostOf(source, spec, state).orElseThrow().name(),
                 new EtcdAction.Snapshot(
-                    source.name(), EtcdHosts.clientUrl(source).orElseThrow(), FOLDER, KEPT),
+                    source.name(), EtcdHosts.clientUrl(source).orElseThrow(), FOLDER, keep),
                 why,
                 after));
   }
