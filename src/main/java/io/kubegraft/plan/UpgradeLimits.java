@@ -83,7 +83,7 @@ record UpgradeLimits(
             .map(Node::name)
             .filter(node -> !names.contains(node))
             .filter(node ->
-                target.minor().minor() - versions.kubelet(node).minor().minor() > UpgradePath.SKEW)
+                target.minor().minor() - versions.kubelet(node).minor().minor() > Minor.SKEW)
             .map(node -> node + " (" + versions.kubelet(node) + ")")
             .toList();
     return stay.isEmpty()
@@ -93,7 +93,7 @@ record UpgradeLimits(
                 Code.VERSION_SKEW,
                 Many.names(stay)
                     + " would stay behind, and a kubelet may be at most "
-                    + UpgradePath.SKEW
+                    + Minor.SKEW
                     + " minor versions older than the API servers",
                 wanted.limit().isPresent()
                     ? Next.words("upgrade these nodes as well: leave out --limit")

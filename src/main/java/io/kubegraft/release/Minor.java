@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 
 /// A minor version of Kubernetes, such as 1.37: all its patch releases together.
 public record Minor(int major, int minor) implements Comparable<Minor> {
+  /// So many minor versions may a kubelet or kube-proxy be older than an API server, from 1.28 on.
+  public static final int SKEW = 3;
+
   private static final Pattern WRITTEN = Pattern.compile("v?([1-9]\\d?)\\.(0|[1-9]\\d{0,2})");
 
   /// @param text such as `1.37` or `v1.37`

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// A cluster of a plain `kubeadm init`: programs from packages, and etcd in pods.
 @ExtendWith({Rotating.class, OnLab.class})
 class KubeadmUpgradeIT extends UpgradeWithEtcd {
+  private static final String IMAGE = "-ojsonpath={..image}";
+
   @Test
   void aClusterOfKubeadmWithPackagesArrivesAndTakesAControlPlaneAfterwards(Lab lab) {
     lab.ofEra(FROM, true);
@@ -35,6 +37,8 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     String certificate = "sha256sum /etc/kubernetes/pki/etcd/peer.crt";
     String before = lab.must("k8s-node2", certificate);
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+
+    String kubeProxy = lab.kubectl("-n", "kube-system", "get", "daemonset/kube-proxy", IMAGE);
 
     // 3.5 takes this flag, and 3.6 does not.
     changeEtcd(lab, "s/^    - etcd$/&\\n    - --enable-v2=false/");
@@ -65,11 +69,39 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
         .contains("Kubernetes v1.35")
         .doesNotContain("pod-infra-container-image");
 
+    aKubeProxyThatRefusesASettingIsTakenBack(lab, kubegraft, inventory, kubeProxy);
+
     String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
     kubegraft.run("apply", "--accept-even", "--yes", "-i", four).mustBeOk();
 
     assertThat(lab.must("k8s-node6", "kubelet --version; cat /etc/kubernetes/manifests/etcd.yaml"))
         .contains("Kubernetes v1.35", "/etcd:3.6.");
+  }
+
+  /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows.
+  private static void aKubeProxyThatRefusesASettingIsTakenBack(
+      Lab lab, Kubegraft kubegraft, String inventory, String old) {
+    String edit = "kubectl -n kube-system edit configmap kube-proxy";
+    String gate = "featureGates: {PodIndexLabel: true}";
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "KUBE_EDITOR=\"sed -i 's/^    kind: KubeProxyConfiguration/&\\n    %s/'\" %s"
+            .formatted(gate, edit));
+    lab.kubectl("-n", "kube-system", "set", "image", "daemonset/kube-proxy", "*=" + old);
+    lab.kubectl("-n", "kube-system", "rollout", "status", "daemonset/kube-proxy", "--timeout=3m");
+
+    try (Served _ = mirror(lab)) {
+      LocalProgram.Ended failed = kubegraft.run(upgrade(inventory));
+
+      assertThat(failed.oneLine())
+          .as("%s", failed)
+          .contains(old + " runs there again", "unrecognized feature gate: PodIndexLabel", edit);
+
+      lab.must(Lab.CONTROL_PLANE, "KUBE_EDITOR='sed -i /PodIndexLabel/d' " + edit);
+      kubegraft.run(upgrade(inventory)).mustBeOk();
+    }
+    assertThat(lab.kubectl("-n", "kube-system", "get", "daemonset/kube-proxy", IMAGE))
+        .contains(":v1.35.");
   }
 
   /// Of the member whose turn is the first.

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
 ///    registry can't have, and refuses what the plan has looked at. So are its CoreDNS and
 ///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
-/// 3. After the last control plane kube-proxy gets the new image.
+/// 3. After the last control plane kube-proxy gets the new image ({@link KubeProxyUpgrade}).
 /// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
 /// Broken off at any moment, it is done again as a whole: kubeadm skips what is as it should be.
@@ -104,6 +104,9 @@ public final class ControlPlaneUpgrade implements Work {
 
   @Override
   public String act(Progress progress) {
+    KubeProxyUpgrade kubeProxy =
+        new KubeProxyUpgrade(api, Version.parse(action.version()).orElseThrow());
+    kubeProxy.awaitNoneTooOld(progress);
     progress.at("waiting for all API servers and etcd");
     List<ApiServer> servers = planes.apiServers();
     HealthGate gate = new HealthGate(planes, PATIENCE, progress);
@@ -126,10 +129,11 @@ public final class ControlPlaneUpgrade implements Work {
     }
     await(progress);
     gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
-    if (isKubeProxysTurn()) {
-      api.releases().setKubeProxyImage(image(repository, "kube-proxy"));
-    }
-    return action.version();
+    Optional<String> untried =
+        isKubeProxysTurn()
+            ? kubeProxy.roll(image(repository, "kube-proxy"), progress)
+            : Optional.empty();
+    return action.version() + untried.map(why -> "; " + why).orElse("");
   }
 
   /// The new kubeadm would give a control plane that joins another etcd than the others have.

@@ -19,6 +19,8 @@ public final class Rollback {
       log = read.get().strip();
     } catch (RemoteException e) {
       log = "it can't be read: " + e.getMessage();
+    } catch (KubernetesClientException e) {
+      log = "it can't be read: " + ApiWords.of(e);
     }
     return "\nThe log of the new one:\n" + log;
   }

@@ -97,6 +97,12 @@ final class FromApi {
             : Objects.requireNonNullElse(set.getStatus().getNumberReady(), 0));
   }
 
+  static boolean isReady(Pod pod) {
+    return pod.getStatus() != null
+        && orEmpty(pod.getStatus().getConditions()).stream()
+            .anyMatch(it -> "Ready".equals(it.getType()) && "True".equals(it.getStatus()));
+  }
+
   /// From the mirror of its static pod.
   static ApiServer apiServer(Pod pod) {
     List<String> command =
@@ -106,10 +112,7 @@ final class FromApi {
                     orEmpty(container.getCommand()).stream(),
                     orEmpty(container.getArgs()).stream()))
             .toList();
-    boolean ready =
-        orEmpty(pod.getStatus().getConditions()).stream()
-            .anyMatch(condition ->
-                "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
+    boolean ready = isReady(pod);
     return new ApiServer(
         text(pod.getSpec().getNodeName()),
         flag(command, "advertise-address"),

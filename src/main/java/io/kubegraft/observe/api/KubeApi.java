@@ -241,7 +241,11 @@ public final class KubeApi implements AutoCloseable {
 
   /// Which releases of Kubernetes it runs.
   public Releases releases() {
-    return new Releases(client, once, writes, patches, configMaps());
+    return new Releases(client, kubeProxy(), configMaps());
+  }
+
+  public KubeProxy kubeProxy() {
+    return new KubeProxy(client, once, writes, patches);
   }
 
   public CoreDns coreDns() {

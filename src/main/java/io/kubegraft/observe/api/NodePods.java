@@ -39,7 +39,7 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
           .findFirst()
           .ifPresent(owner -> {
             String name = pod.getMetadata().getNamespace() + "/" + owner.getName();
-            if (isReady(pod)) {
+            if (FromApi.isReady(pod)) {
               ready.add(name);
             } else {
               waiting.put(name, new Waiting(pod.getMetadata().getName(), state(pod), crashed(pod)));
@@ -47,12 +47,6 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
           });
     }
     return new NodePods(ready, waiting);
-  }
-
-  private static boolean isReady(Pod pod) {
-    return FromApi.orEmpty(pod.getStatus().getConditions()).stream()
-        .anyMatch(condition ->
-            "Ready".equals(condition.getType()) && "True".equals(condition.getStatus()));
   }
 
   /// Containers that come first are told of first: the others only wait for them.

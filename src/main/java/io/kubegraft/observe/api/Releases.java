@@ -2,14 +2,10 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kubegraft.cluster.RunningVersions;
-import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,22 +17,12 @@ public final class Releases {
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
   private final KubernetesClient client;
-  private final KubernetesClient once;
-  private final Writes writes;
-  private final Patches patches;
+  private final KubeProxy kubeProxy;
   private final ConfigMaps configMaps;
 
-  /// @param once for one try of a write
-  Releases(
-      KubernetesClient client,
-      KubernetesClient once,
-      Writes writes,
-      Patches patches,
-      ConfigMaps configMaps) {
+  Releases(KubernetesClient client, KubeProxy kubeProxy, ConfigMaps configMaps) {
     this.client = client;
-    this.once = once;
-    this.writes = writes;
-    this.patches = patches;
+    this.kubeProxy = kubeProxy;
     this.configMaps = configMaps;
   }
 
@@ -58,35 +44,9 @@ public final class Releases {
     String configuration = configMaps.clusterConfiguration();
     return new RunningVersions(
         controlPlanes,
-        Optional.ofNullable(kubeProxy(client).get())
-            .flatMap(
-                set -> versions(set.getSpec().getTemplate().getSpec().getContainers()).findFirst()),
+        kubeProxy.image().map(Releases::version),
         KubeadmConfig.imageRepository(configuration),
         KubeadmConfig.etcdRepository(configuration));
-  }
-
-  private static Resource<DaemonSet> kubeProxy(KubernetesClient client) {
-    return client.apps().daemonSets().inNamespace("kube-system").withName("kube-proxy");
-  }
-
-  /// Its DaemonSet replaces the pods, in its own pace.
-  public void setKubeProxyImage(String image) {
-    writes.to(
-        "DaemonSet kube-system/kube-proxy",
-        Next.kubectl("-n kube-system get daemonset kube-proxy -o yaml"),
-        () ->
-            patches.replace(
-                kubeProxy(once),
-                "/spec/template/spec/containers/0/image",
-                kubeProxy(client)
-                    .require()
-                    .getSpec()
-                    .getTemplate()
-                    .getSpec()
-                    .getContainers()
-                    .getFirst()
-                    .getImage(),
-                image));
   }
 
   private static Stream<String> versions(List<Container> containers) {

@@ -98,7 +98,7 @@ public final class StaticPods {
       if (pod == null) {
         return Optional.of("the kubelet has not read static pod " + name(mirror) + " yet");
       }
-      if (!isReady(pod)) {
+      if (!FromApi.isReady(pod)) {
         return Optional.of("static pod " + name(mirror) + " is not ready");
       }
       if (!FromApi.text(pod.getMetadata().getAnnotations().get(HASH))
@@ -111,11 +111,5 @@ public final class StaticPods {
 
   private static String name(Pod pod) {
     return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
-  }
-
-  private static boolean isReady(Pod pod) {
-    return pod.getStatus() != null
-        && pod.getStatus().getConditions().stream()
-            .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
   }
 }

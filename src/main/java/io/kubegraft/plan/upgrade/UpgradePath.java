@@ -13,9 +13,6 @@ import java.util.Optional;
 /// may stay three behind, and each of their minor upgrades costs a drain, so they leave out what
 /// they can: from 1.30 to 1.37 they are upgraded three times, not seven.
 public final class UpgradePath {
-  /// So many minor versions may a kubelet be older than an API server, from 1.28 on.
-  public static final int SKEW = 3;
-
   /// The oldest kubeadm that can leave a cluster's own CoreDNS as it is.
   public static final Minor FIRST_KUBEADM = new Minor(1, 32);
 
@@ -52,7 +49,7 @@ public final class UpgradePath {
   /// @param kubelet the oldest kubelet
   public static List<Minor> needed(Version server, Version kubelet, Minor target) {
     List<Minor> minors = new ArrayList<>();
-    if (follows(server.minor().next(), kubelet.minor()) > SKEW
+    if (follows(server.minor().next(), kubelet.minor()) > Minor.SKEW
         && server.minor().compareTo(target) < 0) {
       minors.add(server.minor());
     }
@@ -88,7 +85,7 @@ public final class UpgradePath {
         behind = minor;
         continue;
       }
-      if (follows(minor, behind) > SKEW) {
+      if (follows(minor, behind) > Minor.SKEW) {
         Pass before = passes.removeLast();
         passes.add(before.withKubelets());
         behind = before.version().minor();

@@ -43,7 +43,8 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
         PROXY,
         """
         {"kind": "DaemonSet", "apiVersion": "apps/v1", "metadata": {"name": "kube-proxy"},
-         "spec": {"template": {"spec": {"containers": [{"image": "own.example/kube-proxy:v1.35.4"}]}}}}
+         "spec": {"selector": {"matchLabels": {"k8s-app": "kube-proxy"}},
+          "template": {"spec": {"containers": [{"image": "own.example/kube-proxy:v1.35.4"}]}}}}
         """);
     fake.beforeAnswer(_ -> {
       if (host.has("/run/called") && shownToKubeadm.isEmpty()) {
@@ -101,6 +102,26 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
     upgrade().act((_, _, _) -> {});
 
     assertThat(fake.get(PROXY).toString()).contains("kube-proxy:" + OLD);
+  }
+
+  @Test
+  void kubeadmIsNotCalledWhileAKubeProxyIsTooOldForTheNewApiServer() {
+    String pod = "/api/v1/namespaces/kube-system/pods/kube-proxy-w";
+    String json =
+        """
+        {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "kube-proxy-w", "labels": {"k8s-app": "%s"}},
+         "spec": {"nodeName": "w", "containers": [{"image": "own.example/kube-proxy:v1.32.9"}]}}
+        """;
+    fake.put(pod, json.formatted("kube-proxy"));
+
+    upgrade()
+        .act((text, _, _) -> {
+          if (text.contains("kube-proxy on w") && !host.has("/run/called")) {
+            fake.put(pod, json.formatted("gone"));
+          }
+        });
+
+    assertThat(fake.get(pod).toString()).contains("gone");
   }
 
   @Test

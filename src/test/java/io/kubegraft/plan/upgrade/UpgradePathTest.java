@@ -64,7 +64,7 @@ class UpgradePathTest {
     return IntStream.range(32, 38)
         .boxed()
         .flatMap(server ->
-            IntStream.rangeClosed(server - UpgradePath.SKEW, server)
+            IntStream.rangeClosed(server - Minor.SKEW, server)
                 .boxed()
                 .flatMap(kubelet ->
                     IntStream.rangeClosed(server, 45)
@@ -84,11 +84,11 @@ class UpgradePathTest {
         assertThat(next - server).isBetween(0, 1);
         server = next;
       }
-      assertThat(server - kubelet).isBetween(0, UpgradePath.SKEW);
+      assertThat(server - kubelet).isBetween(0, Minor.SKEW);
       if (pass.kubelets()) {
         kubelet = next;
       }
-      assertThat(server - kubelet).isBetween(0, UpgradePath.SKEW);
+      assertThat(server - kubelet).isBetween(0, Minor.SKEW);
     }
     assertThat(server).isEqualTo(target);
     assertThat(kubelet).isEqualTo(target);
