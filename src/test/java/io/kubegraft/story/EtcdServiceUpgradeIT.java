@@ -33,12 +33,14 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
       lab.must("k8s-node2", V2 + "theirs -X PUT -d value=1");
       LocalProgram.Ended stopped = kubegraft.run(upgrade);
       assertThat(stopped.oneLine()).contains("has keys of version 2 of etcd's API");
-      String listing = stopped.advice("ETCDCTL_API=2");
-      assertThat(lab.in(Map.of(), List.of("sh", "-c", listing)).await().mustBeOk())
-          .isEqualTo("/theirs\n");
-      lab.in(Map.of(), List.of("sh", "-c", listing.replaceFirst("ls -r", "rm -r /theirs")))
-          .await()
-          .mustBeOk();
+      assertThat(follow(lab, stopped.advice("ETCDCTL_API=2"))).isEqualTo("/theirs\n");
+
+      // With the API off, the keys are still in the members' data.
+      for (String host : List.of("k8s-node2", "k8s-node3")) {
+        lab.must(host, "sed -i /ETCD_ENABLE_V2/d /etc/etcd.env && systemctl restart etcd");
+      }
+      follow(lab, kubegraft.run(upgrade).advice("ETCD_ENABLE_V2=true"));
+      follow(lab, kubegraft.run(upgrade).advice("ETCDCTL_API=2").replace("ls -r", "rm -r /theirs"));
 
       LocalProgram.Ended failed = kubegraft.run(upgrade);
 
@@ -62,5 +64,9 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
           .contains("etcdctl version: 3.6")
           .doesNotContain("kubegraft");
     }
+  }
+
+  private static String follow(Lab lab, String advice) {
+    return lab.in(Map.of(), List.of("sh", "-c", advice)).await().mustBeOk();
   }
 }

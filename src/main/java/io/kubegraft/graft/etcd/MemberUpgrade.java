@@ -133,9 +133,12 @@ public final class MemberUpgrade implements Work {
       case V2Store.HasKeys() ->
           throw V2Store.hasKeys(
               action.name(),
-              Next.words(
-                  "turn that API on for one member (ETCD_ENABLE_V2=true), restart it, and upgrade"
-                      + " again: that run shows how to list and delete them"));
+              Next.on(
+                      host.name(),
+                      "echo ETCD_ENABLE_V2=true >>%s && systemctl restart etcd"
+                          .formatted(EtcdEnv.PATH))
+                  .as("then the next run shows how to list and delete them")
+                  .thenApply());
     };
   }
 

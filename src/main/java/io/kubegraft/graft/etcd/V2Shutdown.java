@@ -17,8 +17,10 @@ import java.util.function.Consumer;
 /// check writes an entry to the log of all, at which an etcd 3.6 ends.
 public final class V2Shutdown implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  /// Without --no-sync it asks any member, and the others may not serve that API.
   private static final String ETCDCTL =
-      ". %s; ETCDCTL_API=2 etcdctl --endpoints $ETCD_ADVERTISE_CLIENT_URLS".formatted(EtcdEnv.PATH)
+      ". %s; ETCDCTL_API=2 etcdctl --no-sync --endpoints $ETCD_ADVERTISE_CLIENT_URLS".formatted(EtcdEnv.PATH)
           + " --ca-file $ETCD_TRUSTED_CA_FILE --cert-file $ETCD_CERT_FILE --key-file $ETCD_KEY_FILE";
 
   private final Host host;
