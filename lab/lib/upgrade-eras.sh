@@ -10,7 +10,7 @@ for f in common era figures; do
 done
 cd "$LAB_DIR/.."
 [ $# = 2 ] || fail 'from which Kubernetes to which? lab/eras --upgrade 1.32 1.37'
-from=$1 to=$2
+from=$1 to=$2 config=/etc/kubernetes/kubelet-config.yaml
 folder=$LOGS/upgrade-$from-$to
 releases=$folder/releases
 mkdir -p "$releases"
@@ -42,14 +42,14 @@ if [ "$from" = 1.30 ] && [ "$to" != 1.31 ]; then
   accepted=(--accept-removed-api "$api")
 fi
 
+# Kubelets delete unused images once this machine's disk is 85 % full, and the lab has no registry to get them again.
+settings='imageGCHighThresholdPercent: 100'
 # What the plan says where this machine has cgroup version 1: kubelets from 1.35 on don't start there unless told to.
-if mountpoint -q /sys/fs/cgroup/memory; then
-  for host in "${LAB_HOSTS[@]}"; do
-    lab/lab sh "$host" sh -c 'grep -q failCgroupV1 /etc/kubernetes/kubelet-config.yaml ||
-      { echo "failCgroupV1: false" >>/etc/kubernetes/kubelet-config.yaml && systemctl restart kubelet; }'
-  done
-  lab/lab in -- ./kubegraft status --deep -i examples/4-add-etcd.ini >"$folder/before" 2>&1 || sleep 30
-fi
+! mountpoint -q /sys/fs/cgroup/memory || settings+=$'\nfailCgroupV1: false'
+for host in "${LAB_HOSTS[@]}"; do
+  lab/lab sh "$host" sh -c "sed -i /^failCgroupV1/d $config && echo '$settings' >>$config && systemctl restart kubelet"
+done
+lab/lab in -- ./kubegraft status --deep -i examples/4-add-etcd.ini >"$folder/before" 2>&1 || sleep 30
 
 began=$(now_ms) story=failed felt='- | -' plan=- status=- again=- failed=0
 if upgrade "${accepted[@]}" --yes -o json >"$folder/upgrade.json" 2>"$folder/upgrade.err"; then

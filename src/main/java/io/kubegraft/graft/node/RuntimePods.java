@@ -46,7 +46,8 @@ final class RuntimePods {
     return told("# list the pods\n" + LIST + "pods\n").lines().toList();
   }
 
-  /// Stops and removes them, with their containers.
+  /// Stops and removes them, with their containers. A pod that systemd is stopping already, as
+  /// after a kubelet's upgrade, can take the 90 s that systemd gives it.
   void remove(List<String> ids) {
     if (ids.isEmpty()) {
       return;
@@ -57,7 +58,7 @@ final class RuntimePods {
                 + LIST
                 + """
                 for pod in %s; do
-                  crictl --timeout 30s stopp "$pod"
+                  crictl --timeout 120s stopp "$pod"
                   crictl --timeout 30s rmp -f "$pod"
                 done
                 """

@@ -148,6 +148,21 @@ class HostCleaningTest {
   }
 
   @Test
+  void aPodThatSystemdIsStoppingGetsItsNinetySeconds() {
+    host.tool(
+        "crictl",
+        """
+        case $3 in
+          pods) ls /run/pods/ ;;
+          stopp) [ "${2%s}" -gt 90 ] && touch "/run/stopped-$4" ;;
+          rmp) [ -e "/run/stopped-$5" ] && rm "/run/pods/$5" ;;
+        esac
+        """);
+
+    assertThat(work().act((_, _, _) -> {})).startsWith("removed");
+  }
+
+  @Test
   void whyAPodStaysIsToldInTheRuntimesWords() {
     host.tool("crictl", "[ $3 = pods ] || { echo 'deadline exceeded' >&2; exit 1; }; echo a1\n");
 
