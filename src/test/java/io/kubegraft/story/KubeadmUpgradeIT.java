@@ -119,6 +119,11 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
             !List.of("", old).contains(lab.must(Lab.CONTROL_PLANE, process))
                 && lab.sh(Lab.CONTROL_PLANE, "curl -fsk https://127.0.0.1:6443/readyz").exit()
                     == 0);
+    // Its kubelet had no API meanwhile: the node may be NotReady, or be about to become so.
+    String[] lease = {"-n", "kube-node-lease", "get", "lease", Lab.CONTROL_PLANE, "-oyaml"};
+    String last = lab.kubectl(lease);
+    Lab.until("the kubelet's lease", Duration.ofMinutes(2), () -> !lab.kubectl(lease).equals(last));
+    lab.kubectl("wait", "--for=condition=Ready", "node/" + Lab.CONTROL_PLANE, "--timeout=2m");
   }
 
   private String inventory(List<String> controlPlanes) {
