@@ -81,11 +81,11 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
   /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows.
   private static void aKubeProxyThatRefusesASettingIsTakenBack(
       Lab lab, Kubegraft kubegraft, String inventory, String old) {
-    String edit = "kubectl -n kube-system edit configmap kube-proxy";
+    String edit = "-n kube-system edit configmap kube-proxy";
     String gate = "featureGates: {PodIndexLabel: true}";
     lab.must(
         Lab.CONTROL_PLANE,
-        "KUBE_EDITOR=\"sed -i 's/^    kind: KubeProxyConfiguration/&\\n    %s/'\" %s"
+        "KUBE_EDITOR=\"sed -i 's/^    kind: KubeProxyConfiguration/&\\n    %s/'\" kubectl %s"
             .formatted(gate, edit));
     lab.kubectl("-n", "kube-system", "set", "image", "daemonset/kube-proxy", "*=" + old);
     lab.kubectl("-n", "kube-system", "rollout", "status", "daemonset/kube-proxy", "--timeout=3m");
@@ -97,7 +97,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
           .as("%s", failed)
           .contains(old + " runs there again", "unrecognized feature gate: PodIndexLabel", edit);
 
-      lab.must(Lab.CONTROL_PLANE, "KUBE_EDITOR='sed -i /PodIndexLabel/d' " + edit);
+      lab.must(Lab.CONTROL_PLANE, "KUBE_EDITOR='sed -i /PodIndexLabel/d' kubectl " + edit);
       kubegraft.run(upgrade(inventory)).mustBeOk();
     }
     assertThat(lab.kubectl("-n", "kube-system", "get", "daemonset/kube-proxy", IMAGE))
