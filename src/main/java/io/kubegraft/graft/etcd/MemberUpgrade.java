@@ -106,7 +106,8 @@ public final class MemberUpgrade implements Work {
       return;
     }
     Next next = keep();
-    if (found instanceof V2Store.InLog) {
+    // Keys that were deleted are still in the member's last snapshot, until it takes another.
+    if (found instanceof V2Store.InLog || found instanceof V2Store.HasKeys) {
       next =
           Next.on(host.name(), "systemctl restart etcd")
               .as("until then it takes a snapshot after every entry")
