@@ -82,8 +82,7 @@ record UpgradeLimits(
         state.nodes().stream()
             .map(Node::name)
             .filter(node -> !names.contains(node))
-            .filter(node ->
-                target.minor().minor() - versions.kubelet(node).minor().minor() > Minor.SKEW)
+            .filter(node -> target.minor().aheadOf(versions.kubelet(node).minor()) > Minor.SKEW)
             .map(node -> node + " (" + versions.kubelet(node) + ")")
             .toList();
     return stay.isEmpty()

@@ -26,6 +26,11 @@ public record Minor(int major, int minor) implements Comparable<Minor> {
     return new Minor(major, minor + 1);
   }
 
+  /// By how many minor versions it is newer; negative if it is older.
+  public int aheadOf(Minor other) {
+    return minor - other.minor;
+  }
+
   @Override
   public int compareTo(Minor other) {
     return Comparator.comparingInt(Minor::major)

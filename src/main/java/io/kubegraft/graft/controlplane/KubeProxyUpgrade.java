@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.plan.step.Many;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
@@ -59,7 +60,7 @@ final class KubeProxyUpgrade {
                       .filter(nodes -> nodes.size() >= before)
                       .map(nodes ->
                           "kube-proxy on %s is more than %d minor versions older than %s"
-                              .formatted(named(nodes), Minor.SKEW, version)),
+                              .formatted(Many.names(nodes), Minor.SKEW, version)),
               Code.VERSION_SKEW,
               LOOK.as("its DaemonSet replaces no pod while another is not ready").thenApply());
       old = tooOld();
@@ -70,7 +71,7 @@ final class KubeProxyUpgrade {
     return api.kubeProxy().pods().stream()
         .filter(pod ->
             Version.parse(pod.version())
-                .filter(it -> version.minor().minor() - it.minor().minor() > Minor.SKEW)
+                .filter(it -> version.minor().aheadOf(it.minor()) > Minor.SKEW)
                 .isPresent())
         .map(KubeProxyPod::node)
         .toList();
@@ -125,7 +126,7 @@ final class KubeProxyUpgrade {
         ? Optional.empty()
         : Optional.of(
             "kube-proxy was not tried: its DaemonSet waits until the pod on %s is ready"
-                .formatted(named(nodes)));
+                .formatted(Many.names(nodes)));
   }
 
   /// Empty as soon as it is known whether they run.
@@ -153,9 +154,5 @@ final class KubeProxyUpgrade {
                   : Optional.of("not every kube-proxy is ready with it");
             },
             LOOK);
-  }
-
-  private static String named(List<String> nodes) {
-    return nodes.getFirst() + (nodes.size() == 1 ? "" : " and " + (nodes.size() - 1) + " more");
   }
 }

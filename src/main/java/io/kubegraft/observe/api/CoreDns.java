@@ -1,8 +1,6 @@
 package io.kubegraft.observe.api;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -49,7 +47,8 @@ public final class CoreDns {
         .map(it ->
             new Surroundings.Dns(
                 Stream.concat(
-                        Stream.of(image(it)), pods(it).stream().map(pod -> image(pod.getSpec())))
+                        Stream.of(image(it)),
+                        pods(it).stream().map(pod -> FromApi.image(pod.getSpec())))
                     .distinct()
                     .sorted()
                     .toList(),
@@ -80,23 +79,14 @@ public final class CoreDns {
   }
 
   private static String image(Deployment deployment) {
-    return image(deployment.getSpec().getTemplate().getSpec());
-  }
-
-  private static String image(PodSpec spec) {
-    return spec.getContainers().stream().map(Container::getImage).findFirst().orElse("");
+    return FromApi.image(deployment.getSpec().getTemplate().getSpec());
   }
 
   public void setImage(String image) {
     writes.to(
         "Deployment kube-system/" + NAME,
         Next.kubectl("-n kube-system get deployment " + NAME + " -o yaml"),
-        () ->
-            patches.replace(
-                in(once),
-                "/spec/template/spec/containers/0/image",
-                image(in(client).require()),
-                image));
+        () -> patches.image(in(once), image(in(client).require()), image));
   }
 
   public int readyPods() {

@@ -164,4 +164,9 @@ final class FromApi {
   static <K, V> Map<K, V> orEmpty(@Nullable Map<K, V> map) {
     return map == null ? Map.of() : map;
   }
+
+  /// That of the first container.
+  static String image(PodSpec spec) {
+    return spec.getContainers().stream().findFirst().map(it -> text(it.getImage())).orElse("");
+  }
 }

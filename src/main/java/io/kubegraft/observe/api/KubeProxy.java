@@ -2,7 +2,6 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -39,23 +38,14 @@ public final class KubeProxy {
   }
 
   private static String image(DaemonSet set) {
-    return image(set.getSpec().getTemplate().getSpec());
-  }
-
-  private static String image(PodSpec spec) {
-    return FromApi.text(spec.getContainers().getFirst().getImage());
+    return FromApi.image(set.getSpec().getTemplate().getSpec());
   }
 
   public void setImage(String image) {
     writes.to(
         "DaemonSet kube-system/kube-proxy",
         Next.kubectl("-n kube-system get daemonset kube-proxy -o yaml"),
-        () ->
-            patches.replace(
-                in(once),
-                "/spec/template/spec/containers/0/image",
-                image(in(client).require()),
-                image));
+        () -> patches.image(in(once), image(in(client).require()), image));
   }
 
   /// Whether a pod keeps its image until somebody deletes it.
@@ -92,7 +82,7 @@ public final class KubeProxy {
     return new KubeProxyPod(
         pod.getMetadata().getName(),
         FromApi.text(pod.getSpec().getNodeName()),
-        Releases.version(image(pod.getSpec())),
+        Releases.version(FromApi.image(pod.getSpec())),
         !ends && FromApi.isReady(pod),
         restarts,
         !ends && stuck);

@@ -72,6 +72,11 @@ final class Patches {
     }
   }
 
+  /// Gives the first container of a Deployment or DaemonSet another image, in the same way.
+  void image(Resource<?> of, String as, String with) {
+    replace(of, "/spec/template/spec/containers/0/image", as, with);
+  }
+
   private void send(Resource<?> of, PatchType type, Object patch) {
     of.patch(PatchContext.of(type), json.asJson(patch));
   }

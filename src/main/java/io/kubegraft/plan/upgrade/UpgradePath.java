@@ -49,7 +49,7 @@ public final class UpgradePath {
   /// @param kubelet the oldest kubelet
   public static List<Minor> needed(Version server, Version kubelet, Minor target) {
     List<Minor> minors = new ArrayList<>();
-    if (follows(server.minor().next(), kubelet.minor()) > Minor.SKEW
+    if (server.minor().next().aheadOf(kubelet.minor()) > Minor.SKEW
         && server.minor().compareTo(target) < 0) {
       minors.add(server.minor());
     }
@@ -60,10 +60,6 @@ public final class UpgradePath {
       minors.add(target);
     }
     return minors;
-  }
-
-  private static int follows(Minor server, Minor kubelet) {
-    return server.minor() - kubelet.minor();
   }
 
   /// @param servers whether each API server is at the target, and all that belongs to it
@@ -85,7 +81,7 @@ public final class UpgradePath {
         behind = minor;
         continue;
       }
-      if (follows(minor, behind) > Minor.SKEW) {
+      if (minor.aheadOf(behind) > Minor.SKEW) {
         Pass before = passes.removeLast();
         passes.add(before.withKubelets());
         behind = before.version().minor();
