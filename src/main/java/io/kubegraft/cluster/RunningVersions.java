@@ -8,7 +8,7 @@ import java.util.Set;
 ///
 /// @param controlPlanes by node, those of its API server, controller manager and scheduler: one
 ///   version where all are alike
-/// @param kubeProxy what its DaemonSet runs; empty where there is none
+/// @param kubeProxy what its DaemonSet runs, not what is still on trial; empty where there is none
 /// @param repository from where kubeadm takes images, such as `registry.k8s.io`
 /// @param etcdRepository the same for etcd, where it runs that
 public record RunningVersions(

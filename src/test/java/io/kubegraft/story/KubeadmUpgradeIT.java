@@ -78,7 +78,8 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
         .contains("Kubernetes v1.35", "/etcd:3.6.");
   }
 
-  /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows.
+  /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows. The run that sets
+  /// its image is killed.
   private static void aKubeProxyThatRefusesASettingIsTakenBack(
       Lab lab, Kubegraft kubegraft, String inventory, String old) {
     String edit = "-n kube-system edit configmap kube-proxy";
@@ -91,6 +92,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     lab.kubectl("-n", "kube-system", "rollout", "status", "daemonset/kube-proxy", "--timeout=3m");
 
     try (Served _ = mirror(lab)) {
+      kubegraft.killedAt("control-plane", "new pods of kube-proxy", upgrade(inventory));
       LocalProgram.Ended failed = kubegraft.run(upgrade(inventory));
 
       assertThat(failed.oneLine())

@@ -106,7 +106,7 @@ public final class ControlPlaneUpgrade implements Work {
   public String act(Progress progress) {
     KubeProxyUpgrade kubeProxy =
         new KubeProxyUpgrade(api, Version.parse(action.version()).orElseThrow());
-    kubeProxy.awaitNoneTooOld(progress);
+    kubeProxy.settle(progress);
     progress.at("waiting for all API servers and etcd");
     List<ApiServer> servers = planes.apiServers();
     HealthGate gate = new HealthGate(planes, PATIENCE, progress);

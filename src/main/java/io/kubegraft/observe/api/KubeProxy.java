@@ -8,11 +8,16 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kubegraft.cluster.KubeProxyPod;
 import io.kubegraft.problem.Next;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The DaemonSet kube-system/kube-proxy, as kubeadm makes it. A cluster may have none.
 public final class KubeProxy {
   private static final String NAMESPACE = "kube-system";
+
+  /// Two images: the one before, and the one on trial.
+  private static final String TRIAL = "kubegraft.io/trial";
+
   private static final int LOG_LINES = 15;
 
   private final KubernetesClient client;
@@ -28,13 +33,21 @@ public final class KubeProxy {
     this.patches = patches;
   }
 
+  /// The template has an image of which nobody has seen yet that it runs.
+  public record Trial(String before, String image) {
+    public String version() {
+      return Releases.version(image);
+    }
+  }
+
   private static Resource<DaemonSet> in(KubernetesClient client) {
     return client.apps().daemonSets().inNamespace(NAMESPACE).withName("kube-proxy");
   }
 
-  /// That of its template.
+  /// That of its template; during a trial the one before.
   public Optional<String> image() {
-    return Optional.ofNullable(in(client).get()).map(KubeProxy::image);
+    return Optional.ofNullable(in(client).get())
+        .map(set -> trial(set).map(Trial::before).orElseGet(() -> image(set)));
   }
 
   private static String image(DaemonSet set) {
@@ -42,10 +55,37 @@ public final class KubeProxy {
   }
 
   public void setImage(String image) {
+    write(() -> patches.image(in(once), image(in(client).require()), image));
+  }
+
+  /// Empty also where somebody has set another image since it began.
+  public Optional<Trial> trial() {
+    return Optional.ofNullable(in(client).get()).flatMap(KubeProxy::trial);
+  }
+
+  private static Optional<Trial> trial(DaemonSet set) {
+    return Optional.ofNullable(set.getMetadata().getAnnotations().get(TRIAL))
+        .map(text -> text.split(" ", -1))
+        .filter(images -> images.length == 2 && images[1].equals(image(set)))
+        .map(images -> new Trial(images[0], images[1]));
+  }
+
+  /// Sets the image, after it has written down the one before for whichever run ends the trial.
+  public void beginTrial(String image) {
+    String both = image().orElseThrow() + " " + image;
+    write(() -> patches.annotate(in(once), Map.of(TRIAL, both)));
+    setImage(image);
+  }
+
+  public void endTrial() {
+    write(() -> patches.unannotate(in(once), TRIAL));
+  }
+
+  private void write(Runnable change) {
     writes.to(
         "DaemonSet kube-system/kube-proxy",
         Next.kubectl("-n kube-system get daemonset kube-proxy -o yaml"),
-        () -> patches.image(in(once), image(in(client).require()), image));
+        change);
   }
 
   /// Whether a pod keeps its image until somebody deletes it.
@@ -53,6 +93,11 @@ public final class KubeProxy {
     return Optional.ofNullable(in(client).require().getSpec().getUpdateStrategy())
         .filter(strategy -> "OnDelete".equals(strategy.getType()))
         .isPresent();
+  }
+
+  /// How many should have a pod. One that is being replaced has none for a moment.
+  public int nodes() {
+    return in(client).require().getStatus().getDesiredNumberScheduled();
   }
 
   /// Also those that are told to end.

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class KubeProxyUpgradeTest extends AgainstFakeApi {
   private static final String SET = "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy";
+  private static final String IMAGE = "own.example/kube-proxy:";
   private static final String OLD = "v1.35.4";
   private static final String NEW = "v1.36.3";
   private static final String RUNS = "{\"running\": {}}";
@@ -38,6 +39,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
         SET,
         """
         {"kind": "DaemonSet", "apiVersion": "apps/v1", "metadata": {"name": "kube-proxy"},
+         "status": {"desiredNumberScheduled": 3},
          "spec": {"selector": {"matchLabels": {"k8s-app": "kube-proxy"}}, "updateStrategy": {"type": "%s"},
           "template": {"spec": {"containers": [{"image": "own.example/kube-proxy:%s"}]}}}}
         """
@@ -69,7 +71,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   }
 
   private static boolean isNew() {
-    return fake.get(SET).toString().contains(NEW);
+    return fake.get(SET).path("spec").toString().contains(NEW);
   }
 
   /// As the DaemonSet would: these nodes get the image of its template.
@@ -82,7 +84,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   }
 
   private static Optional<String> roll(int seconds) {
-    return upgrade(seconds).roll("own.example/kube-proxy:" + NEW, (_, _, _) -> {});
+    return upgrade(seconds).roll(IMAGE + NEW, (_, _, _) -> {});
   }
 
   @Test
@@ -90,7 +92,39 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
     replacing(RUNS, false, "a", "b");
 
     assertThat(roll(30)).isEmpty();
+    assertThat(api.kubeProxy().image()).contains(IMAGE + NEW);
+    assertThat(fake.get(SET).toString()).doesNotContain(OLD);
+  }
+
+  @Test
+  void anImageOnTrialIsNotYetWhatKubeProxyHasSoTheNextRunPlansItAgain() {
+    api.kubeProxy().beginTrial(IMAGE + NEW);
+
     assertThat(isNew()).isTrue();
+    assertThat(api.kubeProxy().image()).contains(IMAGE + OLD);
+  }
+
+  @Test
+  void aTrialThatWasCutOffIsEndedBeforeAnApiServerGoesOn() {
+    api.kubeProxy().beginTrial(IMAGE + NEW);
+    replacing(ENDS, false, "b");
+
+    assertThatThrownBy(() ->
+            new KubeProxyUpgrade(api, Version.parse("v1.37.0").orElseThrow())
+                .settle((_, _, _) -> {}))
+        .hasMessageContainingAll("kube-proxy v1.36.3 does not run on b", OLD + " runs there again");
+    assertThat(fake.get(SET).toString()).doesNotContain(NEW);
+  }
+
+  @Test
+  void anImageThatSomebodyElseHasSetSinceIsNotTakenBack() {
+    api.kubeProxy().beginTrial(IMAGE + NEW);
+    api.kubeProxy().setImage(IMAGE + "v1.36.9");
+    pod("b", NEW, ENDS, 3);
+
+    upgrade(1).settle((_, _, _) -> {});
+
+    assertThat(api.kubeProxy().image()).contains(IMAGE + "v1.36.9");
   }
 
   @Test
@@ -137,7 +171,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
     pod("a", "v1.33.1", RUNS, 0);
     pod("b", "v1.32.9", RUNS, 0);
 
-    assertThatThrownBy(() -> upgrade(1).awaitNoneTooOld((_, _, _) -> {}))
+    assertThatThrownBy(() -> upgrade(1).settle((_, _, _) -> {}))
         .hasMessageContaining("kube-proxy on b is more than 3 minor versions older than v1.36.3");
   }
 }
