@@ -1,6 +1,5 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
@@ -8,6 +7,7 @@ import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.Trials;
+import io.kubegraft.run.Settling;
 import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.Session;
@@ -124,6 +124,8 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
               + " given more than once.")
   private List<String> acceptedApis = List.of();
 
+  private final Settling settling = new Settling(note -> System.err.println("Note: " + note));
+
   @Override
   public Operator operator() {
     return sources.operator(ssh, limit).changingBy(asTyped());
@@ -149,7 +151,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Session open(Runnable ready) {
     request();
-    return Session.open(sources.read(), ssh, Scope.Accepted.NOTHING, List.of(), ready);
+    return Session.open(sources.read(), ssh, settling, ready);
   }
 
   private UpgradeRequest request() {
@@ -213,16 +215,16 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
     @Override
     public Session.Planned plan(Session session) {
       if (folder.isPresent()) {
-        return session.upgrading(wanted, trials, Optional.empty());
+        return session.upgrading(wanted, trials, settling, Optional.empty());
       }
       ReleaseCache cache = cache(session, wanted);
       wanted = wanted.to(cache.exact(wanted.to()));
-      return session.upgrading(wanted, trials, Optional.of(cache::fill));
+      return session.upgrading(wanted, trials, settling, Optional.of(cache::fill));
     }
 
     @Override
     public Session.Planned again(Session session, Session.Planned before) {
-      return session.upgrading(wanted, trials, Optional.empty());
+      return session.upgrading(wanted, trials, settling, Optional.empty());
     }
 
     @Override

@@ -8,7 +8,7 @@ public final class OutageException extends RuntimeException {
 
   private final transient Outage outage;
 
-  OutageException(Outage outage) {
+  public OutageException(Outage outage) {
     super("no control plane of the inventory answers");
     this.outage = outage;
   }

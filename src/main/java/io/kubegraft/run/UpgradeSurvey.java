@@ -10,7 +10,6 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.cluster.Surroundings;
-import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.ApiUseReader;
@@ -38,7 +37,6 @@ import io.kubegraft.release.Trials;
 import io.kubegraft.remote.Fleet;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +50,6 @@ import java.util.stream.Stream;
 /// there, and what newer programs would say to the cluster's settings. The cluster is looked at
 /// once, the folder of releases as often as something is fetched to it.
 public final class UpgradeSurvey {
-  /// What a run that was killed has just restarted is back by then.
-  private static final Duration SETTLING = Duration.ofSeconds(90);
-
-  private static final Duration PAUSE = Duration.ofSeconds(1);
-
   private final ClusterState state;
   private final RunningVersions running;
   private final Occupancy occupancy;
@@ -72,35 +65,26 @@ public final class UpgradeSurvey {
       Optional<ControlPlaneModel> controlPlane,
       Optional<MemberSetup> member) {}
 
-  private UpgradeSurvey(LiveCluster cluster, Runnable waits) {
-    this.state = settled(cluster, waits);
+  private UpgradeSurvey(LiveCluster cluster, ClusterState state) {
+    this.state = state;
     this.running = cluster.api().releases().read();
     this.occupancy = occupancy(cluster, state);
     this.use = ApiUseReader.read(cluster, state);
     this.surroundings = cluster.api().surroundings();
   }
 
-  /// @param waits told once, if the cluster is waited for
   public static UpgradeSurvey look(
-      Fleet fleet, LiveCluster cluster, ClusterSpec spec, int forks, Runnable waits) {
-    UpgradeSurvey survey = new UpgradeSurvey(cluster, waits);
+      Fleet fleet, LiveCluster cluster, ClusterSpec spec, int forks, Settling settling) {
+    // A run that was killed leaves its lock. Without one, what is not well is refused at once.
+    ClusterState state =
+        settling.look(
+            cluster::read,
+            seen ->
+                (!settling.hasWaited() && cluster.api().runAtWork().isEmpty())
+                    || isWell(cluster, seen));
+    UpgradeSurvey survey = settling.look(() -> new UpgradeSurvey(cluster, state));
     survey.lookAtHosts(fleet, spec, forks);
     return survey;
-  }
-
-  /// A run that was killed leaves its lock, and maybe a server that is just starting.
-  private static ClusterState settled(LiveCluster cluster, Runnable waits) {
-    ClusterState state = cluster.read();
-    if (cluster.api().runAtWork().isEmpty() || isWell(cluster, state)) {
-      return state;
-    }
-    waits.run();
-    long end = System.nanoTime() + SETTLING.toNanos();
-    do {
-      Waiting.pause(PAUSE, "interrupted while the cluster was read", Next.apply());
-      state = cluster.read();
-    } while (!isWell(cluster, state) && System.nanoTime() < end);
-    return state;
   }
 
   private static boolean isWell(LiveCluster cluster, ClusterState state) {
@@ -116,7 +100,9 @@ public final class UpgradeSurvey {
             .allMatch(node ->
                 node.ready().isHealthy()
                     && (!node.controlPlane()
-                        || (shown.contains(node.name()) && serving.contains(node.name()))));
+                        || (shown.contains(node.name())
+                            && serving.contains(node.name())
+                            && cluster.api().staticPods().missing(node.name()).isEmpty())));
   }
 
   private void lookAtHosts(Fleet fleet, ClusterSpec spec, int forks) {

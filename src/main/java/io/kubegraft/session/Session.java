@@ -30,6 +30,7 @@ import io.kubegraft.release.Trials;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.EndpointSurvey;
+import io.kubegraft.run.Settling;
 import io.kubegraft.run.Survey;
 import io.kubegraft.run.UpgradeSurvey;
 import java.util.Collection;
@@ -39,6 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// One inventory and the live cluster that it speaks of, connected.
@@ -88,7 +91,13 @@ public final class Session implements AutoCloseable {
       Runnable ready) {
     Inventory inventory = source.read();
     return open(
-        inventory, source.scope(inventory, donor, accepted), ssh, timeouts, Set.of(), ready);
+        inventory,
+        source.scope(inventory, donor, accepted),
+        ssh,
+        timeouts,
+        Set.of(),
+        ready,
+        Supplier::get);
   }
 
   /// For taking hosts out of the cluster.
@@ -107,7 +116,21 @@ public final class Session implements AutoCloseable {
         ssh,
         Timeouts.LONG,
         Set.copyOf(leaving),
-        ready);
+        ready,
+        Supplier::get);
+  }
+
+  /// For an upgrade, which may continue one that was cut off.
+  public static Session open(
+      Inventory inventory, HostLogins ssh, Settling settling, Runnable ready) {
+    return open(
+        inventory,
+        new Scope(Optional.empty(), Optional.empty(), Scope.Accepted.NOTHING),
+        ssh,
+        Timeouts.LONG,
+        Set.of(),
+        ready,
+        settling::look);
   }
 
   private static Session open(
@@ -116,7 +139,8 @@ public final class Session implements AutoCloseable {
       HostLogins ssh,
       Timeouts timeouts,
       Set<String> leaving,
-      Runnable ready) {
+      Runnable ready,
+      Function<Supplier<LiveCluster>, LiveCluster> trying) {
     boolean live = LiveRoles.areNeeded(inventory);
     Optional<ClusterSpec> said = live ? Optional.empty() : Optional.of(ClusterSpec.of(inventory));
     int forks = ssh.forks();
@@ -136,17 +160,18 @@ public final class Session implements AutoCloseable {
     KubeApi.warmUp();
     try {
       LiveCluster cluster =
-          LiveCluster.connect(
-              fleet,
-              timeouts,
-              said.map(spec -> names(spec, Role.CONTROL_PLANE))
-                  .orElseGet(() -> LiveRoles.likely(inventory)),
-              said.map(spec -> names(spec, Role.ETCD)).orElse(List.of()),
-              said.orElseGet(() -> unseen(inventory)).hosts().stream()
-                  .filter(
-                      host -> leaving.contains(host.name()) || leaving.contains(host.nodeName()))
-                  .map(HostSpec::name)
-                  .collect(Collectors.toSet()));
+          trying.apply(() ->
+              LiveCluster.connect(
+                  fleet,
+                  timeouts,
+                  said.map(spec -> names(spec, Role.CONTROL_PLANE))
+                      .orElseGet(() -> LiveRoles.likely(inventory)),
+                  said.map(spec -> names(spec, Role.ETCD)).orElse(List.of()),
+                  said.orElseGet(() -> unseen(inventory)).hosts().stream()
+                      .filter(host ->
+                          leaving.contains(host.name()) || leaving.contains(host.nodeName()))
+                      .map(HostSpec::name)
+                      .collect(Collectors.toSet())));
       return new Session(
           said.orElseGet(() -> ofLive(inventory, cluster)), scope, fleet, cluster, forks);
     } catch (OutageException e) {
@@ -294,15 +319,8 @@ public final class Session implements AutoCloseable {
   ///
   /// @param supply puts what the way needs into the folder of releases
   public Planned upgrading(
-      UpgradeRequest wanted, Trials trials, Optional<Consumer<Lacking>> supply) {
-    UpgradeSurvey survey =
-        UpgradeSurvey.look(
-            fleet,
-            cluster,
-            spec,
-            forks,
-            () ->
-                System.err.println("Note: waiting up to 90 s for what the last run has restarted"));
+      UpgradeRequest wanted, Trials trials, Settling settling, Optional<Consumer<Lacking>> supply) {
+    UpgradeSurvey survey = UpgradeSurvey.look(fleet, cluster, spec, forks, settling);
     // Which companions are needed is known only with the releases of Kubernetes.
     Set<Lacking> supplied = new HashSet<>();
     while (true) {

@@ -58,12 +58,21 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
 
       assertThat(kills.kinds()).contains("new-etcd", "control-plane");
     }
-    assertArrived(lab, kubegraft, inventory);
+    assertArrived(lab, kubegraft, inventory, "3 of 3 voters are up");
     for (String host : THREE) {
       assertThat(lab.must(host, "etcdctl version; systemctl cat etcd"))
           .contains("etcdctl version: 3.6")
           .doesNotContain("kubegraft");
     }
+  }
+
+  @Test
+  void aSingleControlPlaneWithItsOnlyMemberArrives(Lab lab) {
+    lab.ofEra(FROM, false);
+    lab.must("k8s-node1", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env && systemctl restart etcd");
+    acceptCgroup1(lab, "/etc/kubernetes/kubelet-config.yaml", lab.nodes());
+
+    aSingleControlPlaneArrives(lab, "examples/1-start.ini");
   }
 
   private static String follow(Lab lab, String advice) {

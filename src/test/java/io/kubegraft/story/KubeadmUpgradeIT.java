@@ -23,17 +23,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
         .mustBeOk();
     kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
     lab.spreadImages();
-    if (hasCgroup1(lab)) {
-      try (Served _ = mirror(lab)) {
-        assertThat(kubegraft.run(upgrade(inventory)).oneLine())
-            .contains("edit configmap kubelet-config");
-      }
-      lab.must(
-          Lab.CONTROL_PLANE,
-          "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
-              + " kubectl -n kube-system edit configmap kubelet-config");
-    }
-    acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
+    acceptCgroup1AsAdvised(lab, inventory);
     String certificate = "sha256sum /etc/kubernetes/pki/etcd/peer.crt";
     String before = lab.must("k8s-node2", certificate);
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
@@ -63,7 +53,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
       assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
     }
 
-    assertArrived(lab, kubegraft, inventory);
+    assertArrived(lab, kubegraft, inventory, "3 of 3 voters are up");
     assertThat(lab.must("k8s-node2", certificate)).isNotEqualTo(before);
     assertThat(lab.must("k8s-node4", "kubelet --version; pgrep -a kubelet"))
         .contains("Kubernetes v1.35")
@@ -76,6 +66,30 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
 
     assertThat(lab.must("k8s-node6", "kubelet --version; cat /etc/kubernetes/manifests/etcd.yaml"))
         .contains("Kubernetes v1.35", "/etcd:3.6.");
+  }
+
+  @Test
+  void aSingleControlPlaneWithItsOnlyMemberArrives(Lab lab) {
+    lab.ofEra(FROM, true);
+    String inventory = inventory(List.of(Lab.CONTROL_PLANE));
+    acceptCgroup1AsAdvised(lab, inventory);
+
+    aSingleControlPlaneArrives(lab, inventory);
+    theOnlyApiServerIsWaitedFor(lab, inventory);
+  }
+
+  private void acceptCgroup1AsAdvised(Lab lab, String inventory) {
+    if (hasCgroup1(lab)) {
+      try (Served _ = mirror(lab)) {
+        assertThat(kubegraft(lab, here).run(upgrade(inventory)).oneLine())
+            .contains("edit configmap kubelet-config");
+      }
+      lab.must(
+          Lab.CONTROL_PLANE,
+          "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
+              + " kubectl -n kube-system edit configmap kubelet-config");
+    }
+    acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
   }
 
   /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows. The run that sets

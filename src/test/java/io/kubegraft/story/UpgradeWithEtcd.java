@@ -98,12 +98,37 @@ abstract class UpgradeWithEtcd {
     }
   }
 
-  static void assertArrived(Lab lab, Kubegraft kubegraft, String inventory) {
+  /// Without the oracle: the only member and the only API server are away while they restart.
+  void aSingleControlPlaneArrives(Lab lab, String inventory) {
+    Kubegraft kubegraft = kubegraft(lab, here);
+    lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+    try (Served _ = mirror(lab)) {
+      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
+      kills.until(upgrade(inventory));
+
+      assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
+    }
+    assertArrived(lab, kubegraft, inventory, "the only voter is up");
+  }
+
+  /// As after a run that was cut off when it had just ended that server.
+  void theOnlyApiServerIsWaitedFor(Lab lab, String inventory) {
+    lab.must(Lab.CONTROL_PLANE, "systemctl stop kubelet && kill -KILL $(pgrep -x kube-apiserver)");
+    try (Served _ = mirror(lab)) {
+      LocalProgram.Running next = kubegraft(lab, here).start(upgrade(inventory));
+      Lab.until("its note", Duration.ofMinutes(1), () -> next.said().contains("may be restarting"));
+      lab.must(Lab.CONTROL_PLANE, "systemctl start kubelet");
+
+      assertThat(next.await().mustBeOk()).contains("Kubernetes v1.35");
+    }
+  }
+
+  static void assertArrived(Lab lab, Kubegraft kubegraft, String inventory, String quorum) {
     assertThat(lab.kubectl("get", "configmap", "stored", "-o", "jsonpath={.data.written}"))
         .isEqualTo("before");
     assertThat(lab.version()).startsWith("v1.35.");
     assertThat(kubegraft.run("status", "--deep", "-i", inventory).mustBeOk())
-        .contains("3 of 3 voters are up")
+        .contains(quorum)
         .containsPattern("Drift: +none found");
     assertThat(kubegraft.run("status", "-o", "json", "-i", inventory).mustBeOk())
         .contains("\"3.6.")

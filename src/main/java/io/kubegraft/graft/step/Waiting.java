@@ -75,7 +75,7 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
   /// Whether a server that is in order said this. Without a status there was no answer at all; a
   /// server that is coming up or going down, or lost etcd for a moment, says 5xx or 429. One that
   /// has not read its roles yet lets nobody do anything, not even us.
-  private static boolean isAnAnswer(KubernetesClientException e) {
+  public static boolean isAnAnswer(KubernetesClientException e) {
     return e.getCode() >= HttpURLConnection.HTTP_OK
         && !(e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
             && ROLE.matcher(String.valueOf(e.getMessage())).find())
