@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param freeKib where releases are kept
 /// @param glibc the host's, such as `2.36`; empty if it has another libc
 /// @param pauseFlagIn files that give it `--pod-infra-container-image`
+/// @param otherKubeadms paths of those that do not lie beside it
 /// @param containerd as it runs; empty if it is not known
 public record KubeletSetup(
     String program,
@@ -26,12 +27,14 @@ public record KubeletSetup(
     long freeKib,
     String glibc,
     List<String> pauseFlagIn,
+    List<String> otherKubeadms,
     Optional<Installed> containerd,
     Optional<Installed> runc) {
   public KubeletSetup {
     arguments = List.copyOf(arguments);
     gates = Map.copyOf(gates);
     pauseFlagIn = List.copyOf(pauseFlagIn);
+    otherKubeadms = List.copyOf(otherKubeadms);
   }
 
   /// The path of its configuration file.

@@ -335,6 +335,14 @@ class UpgradeTest {
   }
 
   @Test
+  void aSecondKubeadmIsNamed() {
+    world.setup("w-1").otherKubeadms = List.of("/usr/bin/kubeadm");
+
+    assertThat(world.plan("1.36").notes())
+        .anySatisfy(note -> assertThat(note.text()).endsWith("first: w-1:/usr/bin/kubeadm"));
+  }
+
+  @Test
   void aKubeletThatTheHostCouldNotLoadStaysBehind() {
     world.setup("w-1").glibc = "2.28";
     world.glibc.put("releases/v1.36.3/linux-amd64/kubelet", new Minor(2, 34));

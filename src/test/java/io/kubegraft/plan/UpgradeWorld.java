@@ -151,6 +151,7 @@ final class UpgradeWorld {
     List<String> taints = List.of();
     String glibc = "2.36";
     List<String> pauseFlagIn = List.of();
+    List<String> otherKubeadms = List.of();
     Installed containerd = new Installed("2.3.8", Optional.empty());
     Installed runc = new Installed("1.4.3", Optional.empty());
 
@@ -165,6 +166,7 @@ final class UpgradeWorld {
           freeKib,
           glibc,
           pauseFlagIn,
+          otherKubeadms,
           Optional.of(containerd),
           Optional.of(runc));
     }

@@ -22,6 +22,7 @@ class ReleaseSurveyTest {
             0,
             "",
             List.of(),
+            List.of(),
             Optional.empty(),
             Optional.empty()),
         Map.of("Shared", false));

@@ -44,11 +44,16 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     }
 
     changeEtcd(lab, "/--enable-v2/d");
+    // First in PATH, and fails whoever calls it.
+    for (String host : List.of("k8s-node2", "k8s-node6")) {
+      lab.must(host, "cp /bin/false /usr/local/bin/kubeadm");
+    }
 
     try (Served _ = mirror(lab);
         Oracle _ = new Oracle(lab)) {
       Kills kills = new Kills(kubegraft, kubegraft(lab, there));
-      kills.until(upgrade(inventory));
+      assertThat(kills.until(upgrade(inventory)).oneLine())
+          .contains("k8s-node2:/usr/local/bin/kubeadm");
 
       assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
     }

@@ -9,6 +9,7 @@ import io.kubegraft.observe.ServedCertificate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.ControlPlaneProbe;
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -201,7 +202,8 @@ public final class ApiServerUpdate implements Work {
             sed "s#/run/kubegraft-FOLDER#$d#" >"$d/config.yaml" <<'END_OF_CONFIG'
             %4$s
             END_OF_CONFIG
-            kubeadm init phase certs apiserver --config "$d/config.yaml"
+            %5$s
+            "$(kubeadm_program)" init phase certs apiserver --config "$d/config.yaml"
             [ -s "$d/apiserver.crt" ] && [ -s "$d/apiserver.key" ]
             now=$(date -u +%%Y-%%m-%%d@%%H:%%M:%%S)
             # The key first: until the certificate follows, the server finds that they don't match,
@@ -221,7 +223,8 @@ public final class ApiServerUpdate implements Work {
                     Shell.quote(certificate),
                     Shell.quote(key),
                     Shell.quote(ca),
-                    config(manifest).strip()),
+                    config(manifest).strip(),
+                    RuntimeKind.functions()),
             LIMIT);
     LOG.log(System.Logger.Level.INFO, "{0}: a new certificate\n{1}", host.name(), said);
     Set<String> missing = missingSans(manifest);

@@ -4,6 +4,7 @@ import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -33,7 +34,8 @@ record KubeadmJoin(Host host, BootstrapToken token) {
             """
             # kubeadm join
             PATH=/usr/local/bin:/opt/bin:$PATH
-            timeout %d %s --config %s%s 2>&1
+            %s
+            timeout %d "$(kubeadm_program)" join%s --config %s%s 2>&1
             code=$?
             if [ $code -ne 0 ]; then
               %s
@@ -41,8 +43,9 @@ record KubeadmJoin(Host host, BootstrapToken token) {
             exit $code
             """
                 .formatted(
+                    RuntimeKind.functions(),
                     KUBEADM_LIMIT.toSeconds(),
-                    command,
+                    phase,
                     JoinFile.PATH,
                     options,
                     JoinControlPlaneNode.LOGS),
@@ -61,7 +64,9 @@ record KubeadmJoin(Host host, BootstrapToken token) {
   /// Whether this kubeadm lets the phase be called by itself.
   boolean knows(String phase) {
     return host.must(
-            "PATH=/usr/local/bin:/opt/bin:$PATH; kubeadm join phase --help 2>&1 || true",
+            "# kubeadm join phase --help\nPATH=/usr/local/bin:/opt/bin:$PATH\n"
+                + RuntimeKind.functions()
+                + "\"$(kubeadm_program)\" join phase --help 2>&1 || true",
             HELP_LIMIT)
         .lines()
         .anyMatch(line -> line.strip().startsWith(phase));

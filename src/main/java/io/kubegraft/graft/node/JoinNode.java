@@ -11,6 +11,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.Action.Join;
 import io.kubegraft.problem.Code;
@@ -110,7 +111,8 @@ public final class JoinNode implements Work {
             rm -f "${ca:-/etc/kubernetes/pki/ca.crt}"
             systemctl enable kubelet.service 2>/dev/null
             began=$(date +%%s)
-            timeout 330 kubeadm join --config %1$s --ignore-preflight-errors=%2$s 2>&1
+            %5$s
+            timeout 330 "$(kubeadm_program)" join --config %1$s --ignore-preflight-errors=%2$s 2>&1
             code=$?
             if [ $code -ne 0 ]; then
               echo '%3$s'
@@ -122,7 +124,8 @@ public final class JoinNode implements Work {
                     JoinFile.PATH,
                     String.join(",", action.ignored()),
                     KubeadmOutput.LOGS,
-                    UnitLog.since("began", "kubelet", 12)),
+                    UnitLog.since("began", "kubelet", 12),
+                    RuntimeKind.functions()),
             JOIN_LIMIT);
     String said = token.maskedIn(output.stdout());
     LOG.log(System.Logger.Level.INFO, "{0}: kubeadm join\n{1}", newcomer.name(), said);

@@ -37,15 +37,15 @@ public final class KubeletProbe {
     Map<String, String> single = new LinkedHashMap<>();
     List<String> arguments = new ArrayList<>();
     List<String> pauseFlagIn = new ArrayList<>();
+    List<String> otherKubeadms = new ArrayList<>();
     for (String line : output.lines().toList()) {
       String[] words = line.split(" ", 2);
       String value = words.length > 1 ? words[1] : "";
-      if (words[0].equals("argument")) {
-        arguments.add(value);
-      } else if (words[0].equals("pause-flag")) {
-        pauseFlagIn.add(value);
-      } else {
-        single.put(words[0], value);
+      switch (words[0]) {
+        case "argument" -> arguments.add(value);
+        case "pause-flag" -> pauseFlagIn.add(value);
+        case "other-kubeadm" -> otherKubeadms.add(value);
+        default -> single.put(words[0], value);
       }
     }
     if (!single.containsKey("end")) {
@@ -69,6 +69,7 @@ public final class KubeletProbe {
         number(single.getOrDefault("free", "")),
         single.getOrDefault("glibc", ""),
         pauseFlagIn,
+        otherKubeadms,
         installed(single.getOrDefault("containerd", "")),
         installed(single.getOrDefault("runc", "")));
   }

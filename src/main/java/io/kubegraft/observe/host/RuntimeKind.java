@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-/// Where a host has its kubelet, containerd and runc, as shell functions: for those who look, and
-/// those who change.
+/// Where a host has its kubelet, kubeadm, containerd and runc, as shell functions: for those who
+/// look, and those who change.
 public final class RuntimeKind {
   private RuntimeKind() {}
 

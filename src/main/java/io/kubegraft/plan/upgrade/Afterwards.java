@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
       notes.add(kubespray());
     }
     packages().ifPresent(notes::add);
+    otherKubeadms().ifPresent(notes::add);
     if (steps.stream()
         .anyMatch(step -> step.action() instanceof UpgradeAction.ControlPlane it && it.stacked())) {
       notes.add(
@@ -82,6 +84,22 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
         .flatMap(setup -> program.apply(setup).stream())
         .filter(it -> it.owner().isEmpty())
         .map(Installed::version);
+  }
+
+  private Optional<Note> otherKubeadms() {
+    List<String> others =
+        new TreeMap<>(found.kubelets())
+            .entrySet().stream()
+                .flatMap(host ->
+                    host.getValue().otherKubeadms().stream()
+                        .map(path -> host.getKey() + ":" + path))
+                .toList();
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                "only the kubeadm beside a kubelet is upgraded. Another one stays at its version, and your shell may find it first: "
+                    + Many.names(others)));
   }
 
   private Optional<Note> packages() {

@@ -4,6 +4,10 @@ pid=$(systemctl show -p MainPID kubelet.service 2>/dev/null | sed 's/.*=//')
 program=$(kubelet_program)
 echo "program $program"
 echo "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/owner \1/p' | head -n 1
+own=$(readlink -f "${program%/*}/kubeadm")
+for f in /usr/local/sbin /usr/local/bin /opt/bin /usr/bin; do
+  [ ! -x "$f/kubeadm" ] || [ "$(readlink -f "$f/kubeadm")" = "$own" ] || echo "other-kubeadm $f/kubeadm"
+done
 # kubeadm 1.35 takes this flag out of its file, and restarts no kubelet: the next one will not have it.
 settings() {
   systemctl cat kubelet.service 2>/dev/null

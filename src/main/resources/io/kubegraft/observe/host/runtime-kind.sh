@@ -1,10 +1,15 @@
 # shellcheck shell=sh
-# Where this host has its kubelet, containerd and runc. Each prints a path, or nothing.
+# Where this host has its kubelet, kubeadm, containerd and runc. Each prints the program, or nothing.
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
 unit_program() {
   systemctl cat "$1" 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1
 }
 kubelet_program() { unit_program kubelet.service; }
+# The one that belongs to the kubelet: an older one may come first in PATH.
+kubeadm_program() {
+  beside=$(kubelet_program)
+  if [ -x "${beside%/*}/kubeadm" ]; then echo "${beside%/*}/kubeadm"; else echo kubeadm; fi
+}
 containerd_program() { unit_program containerd.service; }
 containerd_config() {
   named=$(systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=.* \(--config\|-c\)[ =]\(\/[^ ]*\).*/\2/p' | tail -n 1)
