@@ -232,7 +232,7 @@ public final class Planner {
     String missing =
         leftOut.stream()
             .filter(out -> of.stream().anyMatch(host -> host.name().equals(out.host())))
-            .map(out -> out.host() + ": " + out.what())
+            .map(out -> Problem.on(out.host(), out.what()))
             .collect(Collectors.joining("; "));
     return missing.isEmpty() ? "" : ". Left out: " + missing;
   }

@@ -28,6 +28,7 @@ import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.ReleaseFile;
@@ -177,7 +178,8 @@ final class UpgradeAdmission {
       } else {
         Optional.ofNullable(found.silent().get(host.name()))
             .ifPresent(why ->
-                refusals.add(new Refusal(why.code(), host.name() + ": " + why.what(), why.next())));
+                refusals.add(
+                    new Refusal(why.code(), Problem.on(host.name(), why.what()), why.next())));
       }
     }
     return refusals;

@@ -15,6 +15,11 @@ public record Problem(Code code, String what, Next next) {
         + more();
   }
 
+  /// With the host's name in front, once: many texts have it already.
+  public static String on(String host, String what) {
+    return what.startsWith(host + ": ") ? what : host + ": " + what;
+  }
+
   /// `More: kubegraft explain KG-JOIN`.
   public String more() {
     return more(code);

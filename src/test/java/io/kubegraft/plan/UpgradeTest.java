@@ -437,9 +437,12 @@ class UpgradeTest {
 
   @Test
   void aControlPlaneThatCannotBeReachedStopsAll() {
-    world.silent.put("cp-3", new Problem(Code.SSH_UNREACHABLE, "no route", Next.here("ssh cp-3")));
+    world.silent.put(
+        "cp-3", new Problem(Code.SSH_UNREACHABLE, "cp-3: no route", Next.here("ssh cp-3")));
 
-    assertRefused(world.plan("1.36"), "cp-3: no route");
+    assertThat(world.plan("1.36").refusals())
+        .singleElement()
+        .satisfies(it -> assertThat(it.what()).isEqualTo("cp-3: no route"));
   }
 
   @Test

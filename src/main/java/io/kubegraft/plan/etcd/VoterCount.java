@@ -11,6 +11,7 @@ import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,7 +42,7 @@ public final class VoterCount {
             Code.ETCD_EVEN,
             path.end().noSaferInWords()
                 + members.stream()
-                    .map(out -> ". Left out: " + out.host() + ": " + out.what())
+                    .map(out -> ". Left out: " + Problem.on(out.host(), out.what()))
                     .collect(Collectors.joining()),
             (members.isEmpty() ? odd(healthy) : Next.all(members.stream().map(LeftOut::next)))
                 .then(

@@ -9,6 +9,7 @@ import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
@@ -41,7 +42,7 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
     String name = host.get().name();
     Optional<MemberSetup> setup = Optional.ofNullable(found.members().get(name));
     return Optional.ofNullable(found.silent().get(name))
-        .flatMap(why -> refusal(why.code(), name + ": " + why.what(), why.next()))
+        .flatMap(why -> refusal(why.code(), Problem.on(name, why.what()), why.next()))
         .or(() ->
             setup
                 .flatMap(MemberSetup::foreign)
