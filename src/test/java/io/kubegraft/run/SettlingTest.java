@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class SettlingTest {
-  private static final RuntimeException GONE =
+  private final RuntimeException gone =
       unreadable(new KubernetesClientException("closed", new EOFException()));
 
   private final List<String> notes = new ArrayList<>();
@@ -58,7 +58,7 @@ class SettlingTest {
 
   @Test
   void anApiServerThatGoesAwayOrIsNotThereYetIsWaitedForWithOneNote() {
-    Supplier<String> look = answerAfter(outage(Health.healthy()), GONE, GONE);
+    Supplier<String> look = answerAfter(outage(Health.healthy()), gone, gone);
 
     assertThat(settling(Duration.ofMinutes(1)).look(look)).isEqualTo("seen");
     assertThat(notes).containsExactly("waiting up to 60 s for servers that may be restarting");
@@ -81,6 +81,6 @@ class SettlingTest {
     Settling brief = settling(Duration.ofMillis(20));
 
     assertThat(brief.look(() -> "ill", _ -> false)).isEqualTo("ill");
-    assertThatThrownBy(() -> brief.look(() -> answerAfter(GONE).get())).isSameAs(GONE);
+    assertThatThrownBy(() -> brief.look(() -> answerAfter(gone).get())).isSameAs(gone);
   }
 }

@@ -58,16 +58,27 @@ final class Kills {
   ///
   /// @return what the last one said
   LocalProgram.Ended until(String... words) {
+    LocalProgram.Ended ended = last(Optional.empty(), words).await();
+    System.out.printf("killed at %s (-D%s=%s)%n", killedAt, PROPERTY, seed);
+    assertThat(ended.exit()).as("after kills at %s: %s", killedAt, ended).isEqualTo(0);
+    assertThat(killedAt).isNotEmpty();
+    return ended;
+  }
+
+  /// The same until a step of this kind begins.
+  ///
+  /// @return that run, which goes on
+  LocalProgram.Running upTo(String kind, String... words) {
+    return last(Optional.of(kind + " begun"), words);
+  }
+
+  private LocalProgram.Running last(Optional<String> goal, String... words) {
     for (int run = 0; ; run++) {
       Kubegraft kubegraft = run % 2 == 0 ? here : there;
       LocalProgram.Running running = kubegraft.start(words);
-      Optional<String> moment = moment(kubegraft, running);
-      if (moment.isEmpty()) {
-        LocalProgram.Ended ended = running.await();
-        System.out.printf("killed at %s (-D%s=%s)%n", killedAt, PROPERTY, seed);
-        assertThat(ended.exit()).as("after kills at %s: %s", killedAt, ended).isEqualTo(0);
-        assertThat(killedAt).isNotEmpty();
-        return ended;
+      Optional<String> moment = moment(kubegraft, running, goal);
+      if (moment.isEmpty() || moment.equals(goal)) {
+        return running;
       }
       running.signal("KILL");
       running.await();
@@ -82,8 +93,9 @@ final class Kills {
     return kinds;
   }
 
-  /// Waits for one that is chosen; empty if the run ends before.
-  private Optional<String> moment(Kubegraft kubegraft, LocalProgram.Running running) {
+  /// Waits for one that is chosen, or the goal; empty if the run ends before.
+  private Optional<String> moment(
+      Kubegraft kubegraft, LocalProgram.Running running, Optional<String> goal) {
     List<String> chosen = new ArrayList<>();
     int[] read = {0};
     Lab.until(
@@ -93,7 +105,9 @@ final class Kills {
           boolean ended = !running.process().isAlive();
           List<JsonNode> journal = kubegraft.journalSoFar();
           while (chosen.isEmpty() && read[0] < journal.size()) {
-            name(journal.get(read[0]++)).filter(this::isChosen).ifPresent(chosen::add);
+            name(journal.get(read[0]++))
+                .filter(it -> goal.equals(Optional.of(it)) || isChosen(it))
+                .ifPresent(chosen::add);
           }
           return ended || !chosen.isEmpty();
         });

@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -110,6 +111,11 @@ abstract class Upgraded {
     lab.kubectl("create", "configmap", stored, "--from-literal=written=before");
     String settings = settings(lab);
     Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
+    LocalProgram.Running running;
+    try (Oracle _ = new Oracle(lab)) {
+      running = kills.upTo("control-plane", upgrade(BUT_ONE));
+    }
+    aControlPlaneDiesInItsPass(lab, kubegraft, running);
     try (Oracle _ = new Oracle(lab)) {
       kills.until(upgrade(BUT_ONE));
     }
@@ -128,6 +134,30 @@ abstract class Upgraded {
     assertThat(lab.kubectl("get", "configmap", stored, "-o", "jsonpath={.data.written}"))
         .isEqualTo("before");
     assertThat(settings(lab)).isEqualTo(settings);
+  }
+
+  /// When kubeadm has changed one of its three static pods.
+  private static void aControlPlaneDiesInItsPass(
+      Lab lab, Kubegraft kubegraft, LocalProgram.Running running) {
+    String changed = "grep -q :v%s /etc/kubernetes/manifests/kube-apiserver.yaml".formatted(MINOR);
+    Lab.until(
+        "a new manifest", Duration.ofMinutes(3), () -> lab.sh("k8s-node2", changed).exit() == 0);
+    lab.off("k8s-node2");
+
+    LocalProgram.Ended failed = running.await();
+    LocalProgram.Ended refused = kubegraft.run(upgrade(BUT_ONE));
+
+    assertThat(failed.exit()).as("%s", failed).isIn(5, 6);
+    assertThat(failed.oneLine()).contains("control-plane/k8s-node2 failed");
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    assertThat(refused.oneLine()).contains("the API server on k8s-node2 is unhealthy");
+    assertThat(lab.sh("k8s-node3", changed).exit()).as("no other one is touched").isEqualTo(1);
+
+    lab.on("k8s-node2");
+    Lab.until(
+        "a plan",
+        Duration.ofMinutes(4),
+        () -> kubegraft.run(upgrade(BUT_ONE, "--plan")).exit() == 0);
   }
 
   /// What Kubespray has changed after kubeadm, and kubeadm could write anew.
