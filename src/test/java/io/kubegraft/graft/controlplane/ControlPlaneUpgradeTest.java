@@ -43,6 +43,7 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
         PROXY,
         """
         {"kind": "DaemonSet", "apiVersion": "apps/v1", "metadata": {"name": "kube-proxy"},
+         "status": {"desiredNumberScheduled": 0},
          "spec": {"selector": {"matchLabels": {"k8s-app": "kube-proxy"}},
           "template": {"spec": {"containers": [{"image": "own.example/kube-proxy:v1.35.4"}]}}}}
         """);
