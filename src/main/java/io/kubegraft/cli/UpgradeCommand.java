@@ -7,7 +7,6 @@ import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.Trials;
-import io.kubegraft.run.Settling;
 import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.Session;
@@ -124,8 +123,6 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
               + " given more than once.")
   private List<String> acceptedApis = List.of();
 
-  private final Settling settling = new Settling(note -> System.err.println("Note: " + note));
-
   @Override
   public Operator operator() {
     return sources.operator(ssh, limit).changingBy(asTyped());
@@ -151,7 +148,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Session open(Runnable ready) {
     request();
-    return Session.open(sources.read(), ssh, settling, ready);
+    return Session.openForUpgrade(sources.read(), ssh, ready);
   }
 
   private UpgradeRequest request() {
@@ -215,16 +212,16 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
     @Override
     public Session.Planned plan(Session session) {
       if (folder.isPresent()) {
-        return session.upgrading(wanted, trials, settling, Optional.empty());
+        return session.upgrading(wanted, trials, Optional.empty());
       }
       ReleaseCache cache = cache(session, wanted);
       wanted = wanted.to(cache.exact(wanted.to()));
-      return session.upgrading(wanted, trials, settling, Optional.of(cache::fill));
+      return session.upgrading(wanted, trials, Optional.of(cache::fill));
     }
 
     @Override
     public Session.Planned again(Session session, Session.Planned before) {
-      return session.upgrading(wanted, trials, settling, Optional.empty());
+      return session.upgrading(wanted, trials, Optional.empty());
     }
 
     @Override

@@ -40,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -51,13 +50,21 @@ public final class Session implements AutoCloseable {
   private final Fleet fleet;
   private final LiveCluster cluster;
   private final int forks;
+  private final Settling settling;
 
-  private Session(ClusterSpec spec, Scope scope, Fleet fleet, LiveCluster cluster, int forks) {
+  private Session(
+      ClusterSpec spec,
+      Scope scope,
+      Fleet fleet,
+      LiveCluster cluster,
+      int forks,
+      Settling settling) {
     this.spec = spec;
     this.scope = scope;
     this.fleet = fleet;
     this.cluster = cluster;
     this.forks = forks;
+    this.settling = settling;
   }
 
   /// For whoever only looks, and wants to know at once.
@@ -91,13 +98,7 @@ public final class Session implements AutoCloseable {
       Runnable ready) {
     Inventory inventory = source.read();
     return open(
-        inventory,
-        source.scope(inventory, donor, accepted),
-        ssh,
-        timeouts,
-        Set.of(),
-        ready,
-        Supplier::get);
+        inventory, source.scope(inventory, donor, accepted), ssh, timeouts, Set.of(), ready, false);
   }
 
   /// For taking hosts out of the cluster.
@@ -117,12 +118,11 @@ public final class Session implements AutoCloseable {
         Timeouts.LONG,
         Set.copyOf(leaving),
         ready,
-        Supplier::get);
+        false);
   }
 
   /// For an upgrade, which may continue one that was cut off.
-  public static Session open(
-      Inventory inventory, HostLogins ssh, Settling settling, Runnable ready) {
+  public static Session openForUpgrade(Inventory inventory, HostLogins ssh, Runnable ready) {
     return open(
         inventory,
         new Scope(Optional.empty(), Optional.empty(), Scope.Accepted.NOTHING),
@@ -130,9 +130,10 @@ public final class Session implements AutoCloseable {
         Timeouts.LONG,
         Set.of(),
         ready,
-        settling::look);
+        true);
   }
 
+  /// @param patient whether an API server that may be restarting is waited for
   private static Session open(
       Inventory inventory,
       Scope scope,
@@ -140,7 +141,7 @@ public final class Session implements AutoCloseable {
       Timeouts timeouts,
       Set<String> leaving,
       Runnable ready,
-      Function<Supplier<LiveCluster>, LiveCluster> trying) {
+      boolean patient) {
     boolean live = LiveRoles.areNeeded(inventory);
     Optional<ClusterSpec> said = live ? Optional.empty() : Optional.of(ClusterSpec.of(inventory));
     int forks = ssh.forks();
@@ -159,8 +160,8 @@ public final class Session implements AutoCloseable {
     fleet.warmUp();
     KubeApi.warmUp();
     try {
-      LiveCluster cluster =
-          trying.apply(() ->
+      Supplier<LiveCluster> connect =
+          () ->
               LiveCluster.connect(
                   fleet,
                   timeouts,
@@ -171,9 +172,11 @@ public final class Session implements AutoCloseable {
                       .filter(host ->
                           leaving.contains(host.name()) || leaving.contains(host.nodeName()))
                       .map(HostSpec::name)
-                      .collect(Collectors.toSet())));
+                      .collect(Collectors.toSet()));
+      Settling settling = new Settling(note -> System.err.println("Note: " + note));
+      LiveCluster cluster = patient ? settling.look(connect) : connect.get();
       return new Session(
-          said.orElseGet(() -> ofLive(inventory, cluster)), scope, fleet, cluster, forks);
+          said.orElseGet(() -> ofLive(inventory, cluster)), scope, fleet, cluster, forks, settling);
     } catch (OutageException e) {
       fleet.close();
       throw new DownException(said.orElseGet(() -> unseen(inventory)), e.outage());
@@ -319,7 +322,7 @@ public final class Session implements AutoCloseable {
   ///
   /// @param supply puts what the way needs into the folder of releases
   public Planned upgrading(
-      UpgradeRequest wanted, Trials trials, Settling settling, Optional<Consumer<Lacking>> supply) {
+      UpgradeRequest wanted, Trials trials, Optional<Consumer<Lacking>> supply) {
     UpgradeSurvey survey = UpgradeSurvey.look(fleet, cluster, spec, forks, settling);
     // Which companions are needed is known only with the releases of Kubernetes.
     Set<Lacking> supplied = new HashSet<>();
