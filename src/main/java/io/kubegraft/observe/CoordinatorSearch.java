@@ -155,7 +155,9 @@ final class CoordinatorSearch implements AutoCloseable {
       } else if (!ends.isEmpty()) {
         etcdAlone.forEach(this::begin);
       }
-      if (tries.keySet().stream().allMatch(this::ended) || over()) {
+      // By the look above: after a try that has ended since then, etcd's hosts are still to be
+      // asked.
+      if (ends.keySet().containsAll(tries.keySet()) || over()) {
         return found();
       }
       pause();

@@ -143,15 +143,18 @@ final class Kubegraft {
         event + " of " + kind,
         Duration.ofMinutes(3),
         () -> {
-          if (!running.process().isAlive()) {
+          boolean ended = !running.process().isAlive();
+          boolean found =
+              linesOfThisRun()
+                  .anyMatch(line ->
+                      line.contains("\"event\":\"" + event + "\"")
+                          && line.contains("\"kind\":\"" + kind + "\"")
+                          && line.contains(text));
+          if (ended && !found) {
             throw new AssertionError(
                 "ended before " + event + " of " + kind + ": " + running.said());
           }
-          return linesOfThisRun()
-              .anyMatch(line ->
-                  line.contains("\"event\":\"" + event + "\"")
-                      && line.contains("\"kind\":\"" + kind + "\"")
-                      && line.contains(text));
+          return found;
         });
   }
 
