@@ -12,6 +12,9 @@ import java.util.Optional;
 /// POSIX sh and travel on standard input, never as arguments, so nothing of them (or of what is
 /// written) shows in the host's process list. All calls block (they are made for virtual threads),
 /// can be interrupted, and end by their deadline at the latest. Safe for use by many threads.
+///
+/// A script has none of the login's variables but PATH and those that name the user. What must go
+/// through the login's proxy, such as a package manager, it calls as `with_login COMMAND…`.
 public interface Host {
   /// The inventory name.
   String name();

@@ -7,7 +7,8 @@ import java.util.Optional;
 /// The command line that sshd is asked to run. It is the same for every script (nothing of the
 /// script is in it), and does the following.
 ///
-/// 1. Becomes root if need be.
+/// 1. Becomes root if need be, and puts the login's variables aside: kubeadm, etcdctl and crictl
+///    take proxies, servers and options from them, and kubeadm writes proxies into static pods.
 /// 2. Says READY on standard output and standard error, so that whatever a login shell or sudo has
 ///    printed before can be told apart.
 /// 3. Reads the script, as one line, from standard input. `read` takes byte by byte, so nothing of
@@ -27,9 +28,19 @@ final class Launch {
   private static final String READY_FORMAT = "\\001kubegraft-ready\\001\\n";
   private static final String NOT_ROOT_FORMAT = "\\001kubegraft-not-root\\001\\n";
 
+  /// Only who has logged in and where programs are stays. `export -p` puts `export` before each
+  /// name; bash, unless it is called sh, `declare -x`.
+  private static final String OWN_VARIABLES =
+      "kg_login=$(export -p); "
+          + "with_login() ( kg_path=$PATH; eval \"$kg_login\"; PATH=$kg_path; \"$@\" ); "
+          + "set -f; kg_b=; for kg_w in $kg_login; do case $kg_b in export | -x) "
+          + "case ${kg_w%%=*} in PATH | LC_ALL | HOME | USER | LOGNAME | SUDO_USER | PWD | kg_*) ;; "
+          + "*) command unset -v \"${kg_w%%=*}\" 2>/dev/null ;; esac ;; esac; kg_b=$kg_w; done; set +f; ";
+
   private static final String PROLOGUE =
       "LC_ALL=C; PATH=$PATH:/usr/local/bin:/usr/local/sbin:/usr/bin:/bin:/usr/sbin:/sbin; "
           + "export LC_ALL PATH; umask 022; "
+          + OWN_VARIABLES
           + "printf \"%s\"; printf \"%<s\" >&2; ".formatted(READY_FORMAT)
           + "IFS= read -r kg_s || exit 1; kg_s=$(printf %b \"$kg_s\"); "
           + "kg_end() { kill -0 $$ && { kill -TERM 0; sleep 1; kill -KILL 0; }; }; "
@@ -88,7 +99,7 @@ final class Launch {
     };
   }
 
-  /// Steps 2 to 5, for any POSIX shell.
+  /// All that follows becoming root, for any POSIX shell.
   static String body(boolean feed) {
     return feed ? FEED : RUN;
   }

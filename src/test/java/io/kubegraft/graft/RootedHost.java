@@ -1,5 +1,6 @@
 package io.kubegraft.graft;
 
+import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
@@ -201,7 +202,8 @@ public final class RootedHost implements Host {
     try {
       Path err = Files.createTempFile("stderr", ".txt");
       ProcessBuilder builder =
-          new ProcessBuilder("sh", "-c", (processes ? "" : kill()) + moved(script))
+          new ProcessBuilder(
+                  "sh", "-c", LocalHost.WITH_LOGIN + (processes ? "" : kill()) + moved(script))
               .redirectError(err.toFile());
       builder.environment().merge("PATH", root + "/usr/local/bin", (old, own) -> own + ":" + old);
       Process process = builder.start();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -27,7 +28,44 @@ class LaunchTest {
   private static final String SHELLS_SCRIPT =
       "x='it'\\''s'; printf '%s\\n' \"$x\" 'a\\b'; cat <<E\n$((1+2)) \\$x\nE\ncat; exit 3";
 
+  /// What PAM, a profile or sudo's env_keep may give a login.
+  private static final Map<String, String> LOGIN =
+      Map.of(
+          "https_proxy", "http://me:it's $x *@127.0.0.1:3128",
+          "All_Proxy", "socks5://127.0.0.1",
+          "KUBECONFIG", "/root/other",
+          "ETCDCTL_ENDPOINTS", "https://127.0.0.1:1",
+          "CONTAINER_RUNTIME_ENDPOINT", "unix:///other",
+          "MOTD", "one\nexport PATH=x export IFS=x -x kg_login=x export OPTIND export 1-2",
+          "SUDO_USER", "operator");
+
   @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/bin/dash", "/bin/bash", "/bin/busybox"})
+  void programs_get_none_of_the_logins_variables(String shell) throws Exception {
+    var run = new Local(shell, false);
+
+    run.send(Launch.line("env | cut -d = -f 1"));
+
+    assertThat(run.exit()).isZero();
+    assertThat(run.stdout().lines().skip(1))
+        .contains("PATH", "LC_ALL", "SUDO_USER")
+        .isSubsetOf("PATH", "LC_ALL", "SUDO_USER", "HOME", "USER", "LOGNAME", "PWD", "SHLVL", "_");
+    assertThat(run.stderr()).isEqualTo(Launch.READY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/bin/dash", "/bin/bash", "/bin/busybox"})
+  void only_what_is_called_with_the_login_has_its_proxy(String shell) throws Exception {
+    var run = new Local(shell, false);
+
+    run.send(
+        Launch.line("set -eu; with_login printenv https_proxy; printenv https_proxy || exit 7"));
+
+    assertThat(run.exit()).isEqualTo(7);
+    assertThat(run.stdout()).isEqualTo(Launch.READY + LOGIN.get("https_proxy") + "\n");
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"/bin/dash", "/bin/bash", "/bin/busybox"})
@@ -185,6 +223,7 @@ class LaunchTest {
       line.addAll(List.of("-c", Launch.body(feed)));
       var builder = new ProcessBuilder(line);
       builder.environment().merge("PATH", commands.toString(), (path, first) -> first + ":" + path);
+      builder.environment().putAll(LOGIN);
       process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     }
 

@@ -132,7 +132,7 @@ public final class HostRepair {
     return switch (mend) {
       case Mend.InstallTools(List<String> _, String manager, List<String> packages, String _) ->
           List.of(
-              "install_tools "
+              "with_login install_tools "
                   + name(manager)
                   + packages.stream().map(it -> " " + name(it)).collect(Collectors.joining()));
       case Mend.LoadModule(String module, String file) ->

@@ -58,7 +58,8 @@ final class ImagePull {
     if command -v crictl >/dev/null 2>&1; then exec crictl pull %1$s; fi
     set -- --platform %2$s
     [ ! -d /etc/containerd/certs.d ] || set -- "$@" --hosts-dir /etc/containerd/certs.d
-    exec ctr -n k8s.io images pull "$@" %1$s
+    # crictl has containerd pull, with the proxy of its unit; ctr pulls by itself.
+    with_login ctr -n k8s.io images pull "$@" %1$s
     """
         .formatted(Shell.quote(image), Shell.quote(platform));
   }

@@ -39,7 +39,8 @@ public final class PackageInstall implements Work {
         .run(
             """
             # look which packages are held
-            held=$( { apt-mark showhold || dnf -q versionlock list || yum -q versionlock list; } 2>/dev/null)
+            held=$( { apt-mark showhold || with_login dnf -q versionlock list ||
+              with_login yum -q versionlock list; } 2>/dev/null)
             for p in %s; do echo "$held" | grep -q -x -e "$p" -e "$p-[0-9].*" -e "[0-9]*:$p-[0-9].*" || exit 1; done
             """
                 .formatted(Shell.words(action.held())),
@@ -71,28 +72,30 @@ public final class PackageInstall implements Work {
         """
         # install packages
         exec >&2
-        export LC_ALL=C
         # What it could have instead is said where it can't have these.
-        if command -v apt-get >/dev/null 2>&1; then
-          export DEBIAN_FRONTEND=noninteractive
-          # An installation that was cut off goes on first: apt refuses everything else.
-          dpkg --configure -a
-          apt-get update -q && apt-get install -y -q --no-install-recommends --allow-change-held-packages \\
-            --allow-downgrades %1$s && exit
-          apt-cache madison %3$s | head -n 8
-        elif command -v dnf >/dev/null 2>&1; then
-          dnf install -y -q --disableexcludes=all %2$s && exit
-          dnf list -q --showduplicates %3$s | tail -n 8
-        elif command -v zypper >/dev/null 2>&1; then
-          zypper --non-interactive install --oldpackage %1$s && exit
-          zypper --non-interactive search -s --match-exact %3$s | tail -n 8
-        elif command -v yum >/dev/null 2>&1; then
-          yum install -y -q --disableexcludes=all %2$s && exit
-          yum list -q --showduplicates %3$s | tail -n 8
-        else
-          echo "none of apt-get, dnf, zypper and yum is installed"
-        fi
-        exit 1
+        packages() {
+          if command -v apt-get >/dev/null 2>&1; then
+            export DEBIAN_FRONTEND=noninteractive
+            # An installation that was cut off goes on first: apt refuses everything else.
+            dpkg --configure -a
+            apt-get update -q && apt-get install -y -q --no-install-recommends --allow-change-held-packages \\
+              --allow-downgrades %1$s && return
+            apt-cache madison %3$s | head -n 8
+          elif command -v dnf >/dev/null 2>&1; then
+            dnf install -y -q --disableexcludes=all %2$s && return
+            dnf list -q --showduplicates %3$s | tail -n 8
+          elif command -v zypper >/dev/null 2>&1; then
+            zypper --non-interactive install --oldpackage %1$s && return
+            zypper --non-interactive search -s --match-exact %3$s | tail -n 8
+          elif command -v yum >/dev/null 2>&1; then
+            yum install -y -q --disableexcludes=all %2$s && return
+            yum list -q --showduplicates %3$s | tail -n 8
+          else
+            echo "none of apt-get, dnf, zypper and yum is installed"
+          fi
+          return 1
+        }
+        with_login packages
         """
             .formatted(words("="), words("-"), names());
     Output output =
@@ -137,8 +140,8 @@ public final class PackageInstall implements Work {
         """
         # hold packages
         if command -v apt-mark >/dev/null 2>&1; then apt-mark hold %1$s >/dev/null
-        elif command -v dnf >/dev/null 2>&1; then dnf -q versionlock add %1$s
-        else yum -q versionlock add %1$s; fi
+        elif command -v dnf >/dev/null 2>&1; then with_login dnf -q versionlock add %1$s
+        else with_login yum -q versionlock add %1$s; fi
         """
             .formatted(Shell.words(action.held())),
         LIMIT);

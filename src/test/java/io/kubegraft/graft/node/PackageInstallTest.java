@@ -54,6 +54,12 @@ class PackageInstallTest {
   }
 
   @Test
+  void thePackageManagerHasTheLoginsProxy() throws IOException {
+    assertThat(on("[ \"$https_proxy\" = http://127.0.0.1:3128 ]").act((_, _, _) -> {}))
+        .isEqualTo("containerd");
+  }
+
+  @Test
   void whatCanBeInstalledIsNotLookedForInstead() throws IOException {
     assertThat(on("exit 0").act((_, _, _) -> {})).isEqualTo("containerd");
   }

@@ -18,6 +18,10 @@ import java.util.function.UnaryOperator;
 /// them from its standard input as over SSH. A test may edit a script first, to move the root
 /// folder or to take a tool away.
 public final class LocalHost implements UnableHost {
+  /// What a host over SSH gives every script, for a login that has a proxy.
+  public static final String WITH_LOGIN =
+      "with_login() ( export https_proxy=http://127.0.0.1:3128; \"$@\" ); ";
+
   private final List<String> shell;
   private final UnaryOperator<String> edit;
 
@@ -82,7 +86,7 @@ public final class LocalHost implements UnableHost {
                 .redirectError(err.toFile())
                 .start();
         try (OutputStream stdin = process.getOutputStream()) {
-          stdin.write(edit.apply(script).getBytes(StandardCharsets.UTF_8));
+          stdin.write((WITH_LOGIN + edit.apply(script)).getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
           // The shell ended before it had read everything; its exit status tells.
         }
