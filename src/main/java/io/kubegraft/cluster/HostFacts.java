@@ -164,7 +164,23 @@ public record HostFacts(
 
   /// @param ofKubespray whether /etc/resolv.conf is a plain file with Kubespray's block in it
   /// @param keeper who else writes it: the file that it is a link to, or a program; empty if nobody
-  public record Resolver(boolean ofKubespray, String keeper) {}
+  /// @param clients those that run; dhclient if it is installed
+  /// @param loopback the servers of each resolv.conf that was asked for and names only loopback
+  ///   addresses, by path
+  public record Resolver(
+      boolean ofKubespray,
+      String keeper,
+      Set<DnsClient> clients,
+      Map<String, List<String>> loopback) {
+    public Resolver {
+      clients = Set.copyOf(clients);
+      loopback = Map.copyOf(loopback);
+    }
+
+    public Resolver(boolean ofKubespray, String keeper) {
+      this(ofKubespray, keeper, Set.of(), Map.of());
+    }
+  }
 
   /// What a host carries of a cluster, this one or another.
   ///

@@ -1,12 +1,16 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.cluster.HostFacts.Kept;
 import io.kubegraft.cluster.HostFacts.Resolver;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What the probe printed of the next boot and of the files that a host has.
 final class KeptLines {
@@ -62,20 +66,40 @@ final class KeptLines {
   }
 
   private Resolver resolver() {
+    List<String> clients = answer.all("dns-client");
+    return new Resolver(
+        answer.all("resolver").contains(KUBESPRAYS_BLOCK),
+        keeper(),
+        Stream.of(DnsClient.values())
+            .filter(client -> clients.contains(client.program()))
+            .collect(Collectors.toSet()),
+        loopback());
+  }
+
+  private String keeper() {
     List<String> links = answer.all("resolver-link");
     if (!links.isEmpty()) {
-      return new Resolver(false, links.getFirst().strip());
+      return links.getFirst().strip();
     }
-    List<String> comments = answer.all("resolver");
-    boolean ofKubespray = comments.contains(KUBESPRAYS_BLOCK);
-    for (String name :
-        List.of("NetworkManager", "systemd-resolved", "resolvconf", "dhcpcd", "netconfig")) {
-      if (comments.stream()
-          .anyMatch(
-              line -> line.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT)))) {
-        return new Resolver(ofKubespray, name);
+    String comments = String.join("\n", answer.all("resolver")).toLowerCase(Locale.ROOT);
+    return Stream.of("NetworkManager", "systemd-resolved", "resolvconf", "dhcpcd", "netconfig")
+        .filter(name -> comments.contains(name.toLowerCase(Locale.ROOT)))
+        .findFirst()
+        .orElse(answer.all("dhclient").isEmpty() ? "" : "dhclient");
+  }
+
+  /// Lines `FILE nameserver ADDRESS`.
+  private Map<String, List<String>> loopback() {
+    Map<String, List<String>> servers = new HashMap<>();
+    for (String line : answer.all("dns-server")) {
+      List<String> words = ProbeAnswer.words(line);
+      if (words.size() > 2) {
+        servers.computeIfAbsent(words.getFirst(), _ -> new ArrayList<>()).add(words.get(2));
       }
     }
-    return new Resolver(ofKubespray, answer.all("dhclient").isEmpty() ? "" : "dhclient");
+    servers
+        .values()
+        .removeIf(all -> !all.stream().allMatch(it -> it.startsWith("127.") || it.equals("::1")));
+    return servers;
   }
 }

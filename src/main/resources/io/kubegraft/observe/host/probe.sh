@@ -241,7 +241,13 @@ kept() {
     lines resolver /etc/resolv.conf '#*'
     for file in /run/dhclient*.pid; do [ -e "$file" ] && say "dhclient yes"; done
   fi
+  # One line for each unit, in this order.
+  systemctl is-active systemd-resolved NetworkManager 2>/dev/null | for unit in systemd-resolved NetworkManager; do
+    if read -r state && [ "$state" = active ]; then say "dns-client $unit"; fi
+  done
+  if [ -f /etc/dhcp/dhclient.conf ]; then say "dns-client dhclient"; fi
   for file in $ask_files; do
+    case ${file##*/} in *resolv* | *.conf) lines "dns-server $file" "$file" 'nameserver*' ;; esac
     if [ -e "$file" ]; then say "present $file yes"; else say "present $file no"; fi
   done
 }
