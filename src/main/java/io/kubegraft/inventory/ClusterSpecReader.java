@@ -147,6 +147,7 @@ final class ClusterSpecReader {
                 .or(() -> readable(() -> text(name, "etcd_address")))
             : Optional.empty(),
         settings.getOrDefault(name, Map.of()),
+        new HostSetupReader(inventory, name).read(),
         inventory.origin(name),
         Optional.empty());
   }
@@ -168,6 +169,7 @@ final class ClusterSpecReader {
         Optional.empty(),
         Optional.empty(),
         Map.of(),
+        HostSetup.DEFAULT,
         inventory.origin(name),
         roleAdvice.or(() -> KubesprayGroups.mistyped(inventory.groupsOf(name))));
   }

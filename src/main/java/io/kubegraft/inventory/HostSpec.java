@@ -26,6 +26,7 @@ import java.util.TreeSet;
 /// @param etcdAddress `etcd_access_address`, else `etcd_address`: where other members reach it, if
 ///   the inventory has an address of its own for that
 /// @param settings variables of Kubespray's for one node that differ between the nodes, as text
+/// @param setup what is said of its operating system
 /// @param origin where the host is named first
 /// @param roleAdvice how it gets a role, where adding it to `kube_node` is not the way
 public record HostSpec(
@@ -43,6 +44,7 @@ public record HostSpec(
     Optional<Integer> etcdPlace,
     Optional<String> etcdAddress,
     Map<String, String> settings,
+    HostSetup setup,
     Origin origin,
     Optional<String> roleAdvice) {
   public HostSpec {
@@ -78,6 +80,7 @@ public record HostSpec(
         etcdPlace,
         etcdAddress,
         settings,
+        setup,
         origin,
         roleAdvice);
   }

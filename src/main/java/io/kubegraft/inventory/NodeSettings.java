@@ -21,7 +21,7 @@ final class NodeSettings {
           "(?:kubelet|containerd|crio|docker|runc|crun|youki|gvisor|kata_containers|nvidia"
               + "|eviction|kube_reserved|system_reserved"
               + "|(?:kube|system)_(?:cpu|memory|pid|ephemeral_storage))(?:_.*)?"
-              + "|container_manager|bin_dir|additional_sysctl"
+              + "|container_manager|bin_dir"
               + "|(?:http|https|no|additional_no)_proxy"
               + "|upstream_dns_servers|nameservers|searchdomains|resolvconf_mode");
 
@@ -81,7 +81,8 @@ final class NodeSettings {
     for (String name : names) {
       Located located = vars.get(name);
       if (located != null && located.value() != Null.NULL) {
-        settings.put(name, text(node, name, located));
+        String text = text(node, name, located);
+        settings.put(name, name.endsWith("_proxy") ? SecretText.maskLogin(text) : text);
       }
     }
     return new LinkedHashMap<>(settings);

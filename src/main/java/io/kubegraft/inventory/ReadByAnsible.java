@@ -44,7 +44,8 @@ final class ReadByAnsible {
             "kube_override_hostname",
             "etcd_member_name",
             "node_labels",
-            "node_taints"));
+            "node_taints",
+            "kubegraft_extra_packages"));
     names.addAll(ClusterSpec.WISHES);
     return List.copyOf(names);
   }

@@ -32,6 +32,18 @@ final class SecretText {
     return IN_LINE.matcher(line).replaceAll("$1$2***");
   }
 
+  /// `user:password` of an address, with or without a scheme; empty if it has none.
+  static String loginIn(String address) {
+    String rest = address.replaceFirst("^[A-Za-z][A-Za-z0-9+.-]*://", "");
+    return rest.substring(0, Math.max(0, rest.lastIndexOf('@')));
+  }
+
+  /// An address without its login.
+  static String maskLogin(String address) {
+    String login = loginIn(address);
+    return login.isEmpty() ? address : address.replace(login + "@", "***@");
+  }
+
   /// A sentence of ours: a word that assigns such a name is left out.
   static String maskProse(String sentence) {
     return IN_PROSE.matcher(sentence).replaceAll("$1***");
