@@ -33,9 +33,9 @@ class TaskTest {
   @Test
   void aControlPlaneThatIsRemovedIsNotCalledAWorker() throws JsonProcessingException {
     does("k8s-node1", new RemovalAction.RemoveMember("etcd1", "1", "https://a:2380", false, false));
-    does("k8s-node1", new RemovalAction.DeleteNode("k8s-node1", true));
+    does("k8s-node1", new RemovalAction.DeleteNode("k8s-node1", true, "ca"));
     does("k8s-node3", new RemovalAction.ForgetNode("k8s-node3", true));
-    does("k8s-node5", new RemovalAction.DeleteNode("k8s-node5", false));
+    does("k8s-node5", new RemovalAction.DeleteNode("k8s-node5", false, "ca"));
     does("k8s-node2", new EtcdAction.PeerList(List.of("etcd2=https://b:2380")));
 
     assertThat(task())
@@ -54,7 +54,7 @@ class TaskTest {
   @Test
   void aHostThatTakesThePlaceOfAnotherStandsBesideIt() throws JsonProcessingException {
     does("k8s-node20", join());
-    does("k8s-node5", new RemovalAction.DeleteNode("k8s-node5", false));
+    does("k8s-node5", new RemovalAction.DeleteNode("k8s-node5", false, "ca"));
 
     assertThat(task()).isEqualTo("add 1 worker: k8s-node20; remove 1 worker: k8s-node5");
   }

@@ -4,6 +4,7 @@ import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Stops the kubelet and the control plane of a host for good, and lets etcd beside them go on.
 public final class ControlPlaneStop implements Work {
@@ -23,11 +24,10 @@ public final class ControlPlaneStop implements Work {
 
   @Override
   public String act(Progress progress) {
-    progress.at("stopping the kubelet");
-    Processes.endKubelet(host);
+    Optional<String> stay = NodeDeletion.endKubeletAndPodNetworks(host, progress);
     progress.at("stopping the control plane");
     NodeDeletion.endControlPlane(host);
-    return "stopped";
+    return "stopped" + NodeDeletion.leftToCleaning(stay);
   }
 
   /// Ending them looks whether they have ended.

@@ -1,39 +1,23 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.step.Many;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The pods on a host, as its container runtime knows them. A runtime that gives no answer is a
 /// failure: containers run on without it.
 final class RuntimePods {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  /// Beyond the limits that the script sets for its calls.
+  private static final Duration LIMIT = Duration.ofMinutes(10);
 
-  /// A shell function: the pods' IDs. A host on which no runtime is installed, and no process is in
-  /// a pod's control group, has none.
-  private static final String LIST =
-      """
-      PATH=/usr/local/bin:/opt/bin:$PATH
-      pods() {
-        if command -v crictl >/dev/null; then
-          timeout 60 crictl --timeout 30s pods -q
-          return
-        fi
-        for runtime in containerd crio dockerd; do
-          command -v "$runtime" >/dev/null || continue
-          echo "crictl is not installed" >&2
-          return 1
-        done
-        grep -qs kubepods /proc/[0-9]*/cgroup || return 0
-        echo "crictl is not installed, and pods run" >&2
-        return 1
-      }
-      """;
+  private static final String FUNCTIONS = Script.beside(RuntimePods.class, "pods.sh");
 
   private final Host host;
 
@@ -43,53 +27,83 @@ final class RuntimePods {
 
   /// Their IDs.
   List<String> ids() {
-    return told("# list the pods\n" + LIST + "pods\n").lines().toList();
-  }
-
-  /// Stops and removes them, with their containers. A pod that systemd is stopping already, as
-  /// after a kubelet's upgrade, can take the 90 s that systemd gives it.
-  void remove(List<String> ids) {
-    if (ids.isEmpty()) {
-      return;
-    }
-    Output output =
-        host.run(
-            "# remove the pods\n"
-                + LIST
-                + """
-                for pod in %s; do
-                  crictl --timeout 120s stopp "$pod"
-                  crictl --timeout 30s rmp -f "$pod"
-                done
-                """
-                    .formatted(Shell.words(ids)),
-            LIMIT);
-    int left = ids().size();
-    if (left > 0) {
-      throw new StepException(
-          Code.REMOVAL,
-          "%s: %d %s could not be removed%s"
-              .formatted(host.name(), left, left == 1 ? "pod" : "pods", reason(output)),
-          Next.on(host.name(), "crictl pods").thenApply());
-    }
-  }
-
-  private static String reason(Output output) {
-    return output.tail().isEmpty() ? "" : ": " + output.tail();
-  }
-
-  private String told(String script) {
-    Output output = host.run(script, LIMIT);
+    Output output = host.run("# list the pods\n" + FUNCTIONS + "pods\n", LIMIT);
     if (!output.ok()) {
       throw new StepException(
           Code.REMOVAL,
           host.name()
               + ": its container runtime does not say which pods are there, and they may still run"
-              + reason(output),
+              + (output.tail().isEmpty() ? "" : ": " + output.tail()),
           Next.on(host.name(), "crictl pods")
               .as("must answer: restart the container runtime, or install crictl")
               .thenApply());
     }
-    return output.stdout();
+    return output.stdout().lines().toList();
+  }
+
+  /// Removes those for which the runtime calls the pod network's plugin. What stays, also where the
+  /// runtime does not answer, is left to {@link #removeAll}.
+  ///
+  /// @return why some stay
+  Optional<String> removeWithOwnNetwork() {
+    return staying("# remove pods from the pod network\n" + FUNCTIONS + "remove_with_own_network\n")
+        .map(pods -> "the pod network" + configuration() + " did not release " + pods);
+  }
+
+  /// The name of the file that the runtime takes: the first one.
+  private String configuration() {
+    return host.run("ls /etc/cni/net.d/", LIMIT)
+        .stdout()
+        .lines()
+        .filter(name -> name.matches(".*\\.(conf|conflist|json)"))
+        .sorted()
+        .findFirst()
+        .map(name -> " (" + name + ")")
+        .orElse("");
+  }
+
+  /// Removes all, with their containers, and does not call the pod network's plugin any more.
+  void removeAll() {
+    if (ids().isEmpty()) {
+      return;
+    }
+    Optional<String> staying = staying("# remove the pods\n" + FUNCTIONS + "remove_all\n");
+    List<String> left = ids();
+    if (!left.isEmpty()) {
+      throw new StepException(
+          Code.REMOVAL,
+          host.name() + ": pods could not be removed: " + staying.orElse(Many.names(left)),
+          Next.on(host.name(), "systemctl restart containerd")
+              .as("ends its wait for a plugin that hangs; containers run on")
+              .thenApply());
+    }
+  }
+
+  /// The pods that a script could not remove, with the runtime's words about the first one.
+  private Optional<String> staying(String script) {
+    List<List<String>> lines =
+        host.must(script, LIMIT)
+            .lines()
+            .sorted()
+            .map(line -> List.of(line.split("\t", 2)))
+            .toList();
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Many.names(lines.stream().map(List::getFirst).distinct().toList())
+                + ": "
+                + cause(lines.getFirst().getLast()));
+  }
+
+  /// Without what crictl's log and the runtime wrap around it.
+  private static String cause(String logLine) {
+    String cause =
+        logLine
+            .replaceFirst("^.*? desc = (.*?)\"?$", "$1")
+            .replace("\\\"", "\"")
+            .replaceFirst("^failed to destroy network for sandbox \"\\w*\": ", "");
+    return cause.isBlank() || cause.equals("context deadline exceeded")
+        ? "no answer in time"
+        : cause;
   }
 }

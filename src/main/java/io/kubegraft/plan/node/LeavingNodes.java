@@ -144,7 +144,8 @@ public final class LeavingNodes {
             leaver.host(),
             steps.add(
                 leaver.host(),
-                new RemovalAction.DeleteNode(leaver.nodeName(), leaver.isControlPlane()),
+                new RemovalAction.DeleteNode(
+                    leaver.nodeName(), leaver.isControlPlane(), state.settings().caFingerprint()),
                 // Where etcd is beside it, it was stopped before its member left.
                 leaver.isControlPlane() && EtcdHosts.isExternal(state)
                     ? new Disruption.Stops("the control plane", leaver.host())

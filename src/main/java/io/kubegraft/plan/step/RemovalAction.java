@@ -138,7 +138,9 @@ public sealed interface RemovalAction extends Action {
   /// Its kubelet is stopped for good, and then the Node object deleted.
   ///
   /// @param controlPlane whether its API server, controller manager and scheduler are stopped, too
-  record DeleteNode(String nodeName, boolean controlPlane) implements RemovalAction {
+  /// @param caFingerprint as for {@link CleanHost}
+  record DeleteNode(String nodeName, boolean controlPlane, String caFingerprint)
+      implements RemovalAction {
     @Override
     public String kind() {
       return "delete";

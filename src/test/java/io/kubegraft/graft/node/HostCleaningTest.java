@@ -6,13 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.step.RemovalAction.CleanHost;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.Base64;
-import java.util.HexFormat;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,63 +18,107 @@ import org.junit.jupiter.api.io.TempDir;
 /// The scripts run for real on a host whose programs write down what they are told.
 @Timeout(60)
 class HostCleaningTest {
-  private static final String KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
+  private static final String KUBELET_CONF = LeavingHost.KUBELET_CONF;
+  private static final List<String> KEYS =
+      List.of(
+          "/etc/kubernetes/ssl/ca.key",
+          "/etc/kubernetes/ssl/secrets_encryption.yaml",
+          "/etc/kubernetes/super-admin.conf",
+          "/etc/kubernetes/tmp/kubeadm-backup-etcd/member/snap/db",
+          "/etc/ssl/etcd/ssl/node-a-key.pem",
+          "/etc/cni/net.d/calico-kubeconfig",
+          "/var/lib/kubelet/pki/kubelet-client-current.pem");
 
   @TempDir private Path folder;
   private RootedHost host;
-  private String ca = "";
 
   @BeforeEach
-  void aNode() throws GeneralSecurityException {
-    host = new RootedHost("k8s-node6", folder.resolve("host"));
-    byte[] certificate = "any bytes".getBytes(StandardCharsets.UTF_8);
-    ca = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate));
-    String pem =
-        "-----BEGIN CERTIFICATE-----\n"
-            + Base64.getEncoder().encodeToString(certificate)
-            + "\n-----END CERTIFICATE-----\n";
-    host.file(
-        KUBELET_CONF,
-        "    certificate-authority-data: "
-            + Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8))
-            + "\n");
-    host.file("/var/lib/kubelet/config.yaml", "kind: KubeletConfiguration\n");
-    host.file("/proc/mounts", "");
-    for (String tool : new String[] {"ip", "nft", "umount", "iptables-restore"}) {
-      host.tool(tool, "echo \"" + tool + " $*\" >>/run/told\n");
-    }
-    for (String tables : new String[] {"iptables-save", "ip6tables-save"}) {
-      host.tool(tables, "exit 0\n");
-    }
-    host.tool("systemctl", "[ \"$1\" != is-active ] || echo inactive\n");
-    runtime("a1 b2");
-  }
-
-  /// A container runtime with these pods, which can be removed.
-  private void runtime(String pods) {
-    for (String pod : pods.split(" ")) {
-      if (!pod.isEmpty()) {
-        host.file("/run/pods/" + pod, "");
-      }
-    }
-    host.tool(
-        "crictl",
-        """
-        while [ "${1#-}" != "$1" ]; do shift 2; done
-        case $1 in
-          pods) ls /run/pods/ ;;
-          rmp) rm -f "/run/pods/$3" ;;
-        esac
-        """);
-    host.file("/run/pods/.keep", "");
+  void aNode() {
+    host = LeavingHost.in("k8s-node6", folder.resolve("host"));
+    LeavingHost.pod(host, "a1", "NODE");
+    LeavingHost.pod(host, "b2", "POD");
+    KEYS.forEach(key -> host.file(key, "secret"));
   }
 
   private HostCleaning work() {
-    return new HostCleaning(host, new CleanHost("node6", ca));
+    return new HostCleaning(host, new CleanHost("node6", LeavingHost.ca()));
   }
 
   private String told() {
-    return host.has("/run/told") ? host.text("/run/told") : "";
+    return LeavingHost.told(host);
+  }
+
+  private void hasNoKeys() {
+    assertThat(KEYS).noneMatch(host::has);
+    assertThat(host.text(KUBELET_CONF))
+        .contains("certificate-authority-data")
+        .doesNotContain("client-key");
+  }
+
+  /// The runtime lists the proxy first where it is the younger pod.
+  @Test
+  void aPodWithItsOwnNetworkGoesWhileTheLocalProxyAndThePluginsTokenAreThere() {
+    LeavingHost.pluginWorksIf(
+        host, "[ -e /run/pods/a1 ] && [ -e /etc/cni/net.d/calico-kubeconfig ]");
+
+    assertThat(work().act((_, _, _) -> {})).doesNotContain("plugin");
+
+    assertThat(told()).contains("plugin released b2");
+  }
+
+  /// As on a control plane whose API server an earlier run has ended.
+  @Test
+  void aPluginThatFailsForGoodIsNamedAndThePodsGoWithoutIt() {
+    LeavingHost.pod(host, "c3", "POD");
+    LeavingHost.pluginWorksIf(host, "false");
+
+    assertThat(work().act((_, _, _) -> {}))
+        .endsWith(
+            "removed without the plugin, because the pod network (10-calico.conflist) did not"
+                + " release kube-system/b2, kube-system/c3: plugin type=\"calico\" failed (delete):"
+                + " connection refused");
+
+    assertThat(work().check()).isTrue();
+  }
+
+  @Test
+  void aPluginThatNeverAnswersGetsFortySecondsAndNotThoseOfASlowPod() {
+    LeavingHost.pluginWorksIf(host, "false");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(told().lines().filter(line -> line.startsWith("plugin may")))
+        .containsExactly("plugin may take 30 s for b2", "plugin may take 10 s for b2");
+  }
+
+  @Test
+  void theKeysGoThoughAVolumeStaysMountedAndTheNextRunContinues() {
+    host.file(
+        "/proc/mounts", "nfs " + host.path("/var/lib/kubelet") + "/pods/7f/data nfs rw 0 0\n");
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {}))
+        .hasMessageContaining("volumes are still mounted");
+    hasNoKeys();
+
+    host.file("/proc/mounts", "");
+    work().act((_, _, _) -> {});
+    assertThat(work().check()).isTrue();
+  }
+
+  @Test
+  void theKeysGoThoughTheKubeletCanNotBeStopped() {
+    host.tool("systemctl", "echo deactivating\n");
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {})).hasMessageContaining("deactivating");
+    hasNoKeys();
+  }
+
+  @Test
+  void theKeysOfAnotherClusterStay() {
+    assertThatThrownBy(
+            () -> new HostCleaning(host, new CleanHost("node6", "0f")).act((_, _, _) -> {}))
+        .hasMessageContaining("another cluster");
+    assertThat(KEYS).allMatch(host::has);
   }
 
   @Test
@@ -126,15 +167,15 @@ class HostCleaningTest {
   }
 
   @Test
-  void emptyFoldersDoNotMakeAHostCleanWhilePodsRun() throws Exception {
-    Files.delete(host.path(KUBELET_CONF));
-    Files.delete(host.path("/var/lib/kubelet/config.yaml"));
+  void emptyFoldersDoNotMakeAHostCleanWhilePodsRun() {
+    host.must(
+        "rm -rf /etc/kubernetes/* /var/lib/kubelet/* /etc/cni/net.d/*", Duration.ofSeconds(30));
 
     assertThat(work().check()).isFalse();
   }
 
   @Test
-  void aRuntimeThatDoesNotAnswerLeavesTheHostAsItIs() {
+  void aRuntimeThatDoesNotAnswerLeavesAllButTheKeys() {
     host.tool("crictl", "echo 'connection refused' >&2; exit 1\n");
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
@@ -144,7 +185,7 @@ class HostCleaningTest {
         .satisfies(e ->
             assertThat(((StepException) e).problem().next().hints().toString())
                 .contains("crictl pods"));
-    assertThat(host.has(KUBELET_CONF)).isTrue();
+    hasNoKeys();
   }
 
   @Test
@@ -167,8 +208,9 @@ class HostCleaningTest {
     host.tool("crictl", "[ $3 = pods ] || { echo 'deadline exceeded' >&2; exit 1; }; echo a1\n");
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
-        .hasMessageContaining("1 pod could not be removed: deadline exceeded");
-    assertThat(host.has(KUBELET_CONF)).isTrue();
+        .hasMessageContaining("pods could not be removed: a1: deadline exceeded")
+        .hasMessageContaining("keys are deleted");
+    hasNoKeys();
   }
 
   @Test

@@ -23,8 +23,12 @@ class NodeDeletionTest extends AgainstFakeApi {
 
   @BeforeEach
   void aControlPlane() {
-    host = new RootedHost("k8s-node2", folder);
-    host.tool("systemctl", "[ \"$1\" != is-active ] || echo inactive\n");
+    host = LeavingHost.in("k8s-node2", folder);
+    LeavingHost.pod(host, "agent", "NODE");
+    LeavingHost.pod(host, "logs", "POD");
+    LeavingHost.pluginWorksIf(
+        host, "[ -e /proc/7/cmdline ] && [ -e /run/pods/agent ] && [ ! -e /run/node-deleted ]");
+    host.file("/etc/kubernetes/pki/ca.key", "secret");
     host.process(7, "kube-apiserver", "--secure-port=6443");
     host.process(8, "/usr/local/bin/kube-scheduler");
     fake.put(NODE, "{\"metadata\":{\"name\":\"node2\"}}");
@@ -38,7 +42,8 @@ class NodeDeletionTest extends AgainstFakeApi {
       }
     });
 
-    new NodeDeletion(api, host, new DeleteNode("node2", true)).act((_, _, _) -> {});
+    new NodeDeletion(api, host, new DeleteNode("node2", true, LeavingHost.ca()))
+        .act((_, _, _) -> {});
 
     assertThat(fake.paths(NODE)).isEmpty();
     assertThat(host.has("/proc/7/cmdline")).isFalse();
@@ -52,9 +57,59 @@ class NodeDeletionTest extends AgainstFakeApi {
         new HostThatTells(host, _ -> host.process(7, "kube-apiserver", "--secure-port=6443"));
 
     assertThatThrownBy(() ->
-            new NodeDeletion(api, restarting, new DeleteNode("node2", true)).act((_, _, _) -> {}))
+            new NodeDeletion(api, restarting, new DeleteNode("node2", true, LeavingHost.ca()))
+                .act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
         .hasMessageContaining("k8s-node2: the control plane could not be stopped: kube-apiserver");
     assertThat(fake.paths(NODE)).hasSize(1);
+  }
+
+  private String delete() {
+    return new NodeDeletion(api, host, new DeleteNode("node2", true, LeavingHost.ca()))
+        .act((_, _, _) -> {});
+  }
+
+  @Test
+  void podsWithTheirOwnNetworkGoWhileTheApiServerTheAgentAndTheNodeAreThere() {
+    fake.beforeAnswer(call -> {
+      if (call.startsWith("DELETE")) {
+        host.file("/run/node-deleted", "");
+      }
+    });
+
+    assertThat(delete()).isEqualTo("node deleted");
+
+    assertThat(LeavingHost.told(host)).contains("plugin released logs");
+    assertThat(host.path("/run/pods").toFile().list()).containsOnly(".keep", "agent");
+  }
+
+  @Test
+  void theyAlsoGoBeforeAControlPlaneStopsWhoseEtcdIsInAPod() {
+    assertThat(new ControlPlaneStop(host).act((_, _, _) -> {})).isEqualTo("stopped");
+
+    assertThat(LeavingHost.told(host)).contains("plugin released logs");
+    assertThat(host.has("/proc/7/cmdline")).isFalse();
+  }
+
+  @Test
+  void aPluginThatFailsIsNamedAndDoesNotKeepTheNode() {
+    LeavingHost.pluginWorksIf(host, "false");
+
+    assertThat(delete()).contains("10-calico.conflist", "kube-system/logs", "connection refused");
+    assertThat(fake.paths(NODE)).isEmpty();
+  }
+
+  @Test
+  void aFinalizerKeepsTheNodeButNotTheKeysOnItsHost() {
+    String held =
+        """
+        {"metadata": {"name": "node2", "creationTimestamp": "2026-01-01T00:00:00Z"},
+         "spec": {}, "status": {}}
+        """;
+    fake.beforeAnswer(_ -> fake.put(NODE, held));
+
+    delete();
+
+    assertThat(host.has("/etc/kubernetes/pki/ca.key")).isFalse();
   }
 }

@@ -1,0 +1,64 @@
+# shellcheck shell=sh disable=SC2154
+# Removes the volumes, network rules and files that Kubernetes left on a host whose pods are gone. Runs after kubelet-root.sh.
+PATH=/usr/local/bin:/opt/bin:$PATH
+# Nothing is deleted below a mount. The kernel names them by their real path.
+mounts() {
+  while read -r _ place _; do
+    case $place in "$kubelet"/* | "$root"/pods/* | "$root"/plugins/*) echo "$place" ;; esac
+  done </proc/mounts | sort -r
+}
+mounts | while read -r place; do umount "$(printf '%b' "$place")" 2>/dev/null; done
+if [ -n "$(mounts)" ]; then
+  echo "volumes are still mounted:" >&2; mounts >&2; exit 1
+fi
+# The local proxy's, if it is one: a control plane has none, and another cluster has others.
+if grep -q 'upstream kube_apiserver' /etc/nginx/nginx.conf 2>/dev/null; then
+  rm -f /etc/nginx/nginx.conf /etc/nginx/nginx.conf.*~
+  rmdir /etc/nginx 2>/dev/null
+fi
+rm -f /etc/systemd/system/kubelet.service
+rm -rf /etc/systemd/system/kubelet.service.d
+# Its labels, where its programs are those of packages.
+rm -f /etc/default/kubelet /etc/sysconfig/kubelet
+systemctl daemon-reload
+# Only rules and chains that name Kubernetes' or its network's own.
+own='KUBE-|CNI-|cali[-:]|FLANNEL-|CILIUM_'
+for tables in iptables ip6tables; do
+  if command -v "$tables-save" >/dev/null && "$tables-save" 2>/dev/null | grep -qE "$own"; then
+    "$tables-save" | grep -vE "$own" | "$tables-restore" || exit 1
+  fi
+done
+if command -v nft >/dev/null; then
+  for table in kube-proxy flannel-ipv4 flannel-ipv6; do
+    for family in ip ip6; do nft delete table "$family" "$table" 2>/dev/null; done
+  done
+fi
+# Virtual servers of the kernel go on without kube-proxy; those of NodePorts are on the host's
+# own addresses.
+if { [ -e /sys/class/net/kube-ipvs0 ] || [ -e /sys/class/net/kube-dummy-if ]; } &&
+  grep -qE '^(TCP|UDP|SCTP|FWM) ' /proc/net/ip_vs 2>/dev/null; then
+  if command -v ipvsadm >/dev/null; then
+    ipvsadm -C || exit 1
+  else
+    echo "ipvsadm is not installed: IPVS services of the cluster stay until a reboot"
+  fi
+fi
+for link in cni0 flannel.1 vxlan.calico kube-ipvs0 nodelocaldns \
+  cilium_host cilium_net cilium_vxlan kube-bridge kube-dummy-if; do
+  ip link delete "$link" 2>/dev/null
+done
+# That folder may hold other things, too.
+if [ "$root" != "$kubelet" ]; then
+  for f in pods plugins plugins_registry pod-resources device-plugins checkpoints pki \
+    cpu_manager_state memory_manager_state actuated_pods_state allocated_pods_state; do
+    rm -rf "${root:?}/$f" || exit 1
+  done
+  rmdir "$root" 2>/dev/null
+fi
+# Last: as long as they are there the host isn't clean.
+for folder in /var/lib/kubegraft /var/lib/cni /etc/cni/net.d /var/lib/kubelet /etc/kubernetes; do
+  [ ! -d "$folder" ] || find "$(readlink -f "$folder")" -mindepth 1 -depth -delete || exit 1
+  # containerd stops when this one is removed.
+  [ "$folder" = /etc/cni/net.d ] || rmdir "$folder" 2>/dev/null
+done
+exit 0
