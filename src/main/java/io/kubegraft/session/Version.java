@@ -6,6 +6,11 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.net.URL;
+import java.net.JarURLConnection;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.nio.charset.StandardCharsets;
 
 /// The version that the build wrote into the jar.
 public final class Version {
@@ -25,13 +30,24 @@ public final class Version {
     if (!name.endsWith("-SNAPSHOT")) {
       return name;
     }
+    // Not by the class's code source: from classes.jsa of a folder that was moved it has none.
     try {
-      Path jar = Path.of(Version.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      return Files.isRegularFile(jar)
-          ? name + " " + Digests.sha256(Files.readAllBytes(jar)).substring(0, DIGITS)
+      return Version.class.getResource("Version.class") instanceof URL url
+              && url.openConnection() instanceof JarURLConnection jar
+          ? name + " " + build(jar.getJarFile())
           : name;
-    } catch (IOException | URISyntaxException e) {
+    } catch (IOException e) {
       return name;
     }
+  }
+
+  /// From the checksums that the jar has of its files, whenever they were written.
+  private static String build(JarFile jar) {
+    String content =
+        jar.stream()
+            .map(entry -> entry.getName() + " " + entry.getCrc())
+            .sorted()
+            .collect(Collectors.joining("\n"));
+    return Digests.sha256(content.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS);
   }
 }
