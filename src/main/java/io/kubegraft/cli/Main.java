@@ -76,6 +76,7 @@ public final class Main implements Runnable {
     commandLine.setExecutionExceptionHandler(new Problems());
     commandLine.setParameterExceptionHandler(new Mistyped(new Problems()));
     commandLine.setExecutionStrategy(parsed -> {
+      Mistyped.refuseUnknownCommand(parsed);
       CommandLineText.remember(parsed);
       return new CommandLine.RunLast().execute(parsed);
     });

@@ -10,6 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.ParseResult;
 
 /// Names the command or option that was meant, where one is unknown or stands at a wrong place.
 ///
@@ -28,6 +29,18 @@ record Mistyped(IParameterExceptionHandler then) implements IParameterExceptionH
                 .orElse(problem)
             : problem,
         args);
+  }
+
+  /// With `--help` or `--version` picocli passes over every unknown word, and a script that asks
+  /// whether this version has a command would be told yes.
+  static void refuseUnknownCommand(ParseResult program) {
+    for (CommandLine command : program.asCommandLineList()) {
+      List<String> words =
+          command.getParseResult().unmatched().stream().filter(it -> !it.startsWith("-")).toList();
+      if (!words.isEmpty() && !command.getSubcommands().isEmpty()) {
+        throw new UnmatchedArgumentException(command, words);
+      }
+    }
   }
 
   private static Optional<InputException> ofAnsible(UnmatchedArgumentException problem) {

@@ -37,6 +37,34 @@ class HelpTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "certs --help",
+        "certs -h",
+        "--help certs",
+        "certs --version",
+        "certs renew --help",
+        "certs plan --help",
+        "runs certs --help"
+      })
+  void thereIsNoHelpForACommandThatThereIsNot(String typed) {
+    Cli cli = Cli.run(typed.split(" "));
+
+    assertThat(cli.exit()).isEqualTo(3);
+    assertThat(cli.complaint()).contains("there is no command certs");
+    assertThat(cli.out()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "runs show --help", "plan -i x.ini node1 --help"})
+  void helpIsGivenWhateverElseACommandWasTold(String typed) {
+    Cli cli = Cli.run(typed.split(" "));
+
+    assertThat(cli.exit()).isZero();
+    assertThat(cli.out()).startsWith("Usage: kubegraft");
+  }
+
+  @ParameterizedTest
   @MethodSource("commands")
   void everyCommandEndsWithTwoOrThreeExamplesEachSayingWhatItDoes(CommandSpec command) {
     List<String> lines = Arrays.stream(command.usageMessage().footer()).map(String::strip).toList();
