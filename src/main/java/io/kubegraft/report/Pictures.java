@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.HashMap;
 
 /// The cluster before the run and after it. After it, each host is drawn as its steps ended.
 final class Pictures {
@@ -46,6 +49,7 @@ final class Pictures {
   }
 
   static Diagram after(KeptRun run, Diagram before, Diagram planned) {
+    Map<String, JsonNode> proven = provenNodes(run);
     return new Diagram(
         run.ending() == Ending.RUNNING ? "Now" : "After the run",
         planned.cluster(),
@@ -55,8 +59,39 @@ final class Pictures {
         planned.machines().stream()
             .filter(machine -> !isOut(run, machine))
             .map(machine -> kubelet(run, before, machine))
-            .map(machine -> state(run, machine).map(machine::with).orElse(machine))
+            .map(machine -> 
+                state(run, machine)
+                    .map(state -> asProven(machine.with(state), proven))
+                    .orElse(machine))
             .toList());
+  }
+
+  /// The nodes as they were read after the run, by name and by address.
+  private static Map<String, JsonNode> provenNodes(KeptRun run) {
+    Map<String, JsonNode> nodes = new HashMap<>();
+    for (JsonNode node : run.proof().path("nodes")) {
+      nodes.put(node.path("name").asText(), node);
+      node.path("addresses").forEach(address -> nodes.putIfAbsent(address.asText(), node));
+    }
+    return nodes;
+  }
+
+  /// A finished node with the status and the version that the table of nodes has for it.
+  private static Machine asProven(Machine machine, Map<String, JsonNode> proven) {
+    return machine
+        .address()
+        .map(proven::get)
+        .or(() -> Optional.ofNullable(proven.get(machine.host())))
+        .filter(_ -> machine.state() == State.SERVING)
+        .map(node ->
+            new Machine(
+                machine.host(),
+                machine.address().or(() -> Optional.ofNullable(node.path("internalIp").textValue())),
+                node.path("version").asText(),
+                Proven.isReady(node) ? State.SERVING : State.FAILED,
+                node.path("status").asText(),
+                machine.parts()))
+        .orElse(machine);
   }
 
   /// With the kubelet that an upgrade has brought it by now, not the one that it is to end with.

@@ -76,7 +76,7 @@ final class Proven {
     }
   }
 
-  private static boolean isReady(JsonNode node) {
+  static boolean isReady(JsonNode node) {
     return isHealthy(node.path("ready"));
   }
 

@@ -69,6 +69,17 @@ class ReportTest {
   }
 
   @Test
+  void aNewNodeIsDrawnWithItsStatusAndVersionLikeItsSiblings() throws IOException {
+    KeptRun run = RunReader.read(Played.of(PlannedStory.workers(1)).in(root));
+    RunContext setting = run.setting().orElseThrow();
+
+    assertThat(Pictures.after(run, setting.before(), setting.planned()).machines())
+        .hasSize(setting.before().machines().size() + 1)
+        .map(machine -> machine.status() + " " + machine.version())
+        .containsOnly("Ready " + setting.before().machines().getLast().version());
+  }
+
+  @Test
   void thePageOfARunOfWhichOneHostFailed() throws IOException {
     String page = page(Played.of(PlannedStory.workers(2)).failing("join/k8s-node21", JOIN_FAILED));
 
