@@ -1,17 +1,17 @@
 package io.kubegraft.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.diagram.Machine;
 import io.kubegraft.diagram.State;
 import io.kubegraft.diagram.Svg;
 import io.kubegraft.plan.step.EtcdShape;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import java.util.HashMap;
 
 /// The cluster before the run and after it. After it, each host is drawn as its steps ended.
 final class Pictures {
@@ -59,7 +59,7 @@ final class Pictures {
         planned.machines().stream()
             .filter(machine -> !isOut(run, machine))
             .map(machine -> kubelet(run, before, machine))
-            .map(machine -> 
+            .map(machine ->
                 state(run, machine)
                     .map(state -> asProven(machine.with(state), proven))
                     .orElse(machine))
@@ -86,7 +86,9 @@ final class Pictures {
         .map(node ->
             new Machine(
                 machine.host(),
-                machine.address().or(() -> Optional.ofNullable(node.path("internalIp").textValue())),
+                machine
+                    .address()
+                    .or(() -> Optional.ofNullable(node.path("internalIp").textValue())),
                 node.path("version").asText(),
                 Proven.isReady(node) ? State.SERVING : State.FAILED,
                 node.path("status").asText(),

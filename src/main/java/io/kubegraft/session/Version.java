@@ -2,15 +2,12 @@ package io.kubegraft.session;
 
 import io.kubegraft.observe.call.Digests;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.net.URL;
 import java.net.JarURLConnection;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
-import java.nio.charset.StandardCharsets;
 
 /// The version that the build wrote into the jar.
 public final class Version {
@@ -31,9 +28,9 @@ public final class Version {
       return name;
     }
     // Not by the class's code source: from classes.jsa of a folder that was moved it has none.
+    URL own = Version.class.getResource("Version.class");
     try {
-      return Version.class.getResource("Version.class") instanceof URL url
-              && url.openConnection() instanceof JarURLConnection jar
+      return own != null && own.openConnection() instanceof JarURLConnection jar
           ? name + " " + build(jar.getJarFile())
           : name;
     } catch (IOException e) {
