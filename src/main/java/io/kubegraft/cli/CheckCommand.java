@@ -2,9 +2,11 @@ package io.kubegraft.cli;
 
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.graft.host.HostRepair;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.inventory.PackageProxy;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.host.ExistingRole;
@@ -27,6 +29,7 @@ import io.kubegraft.view.CheckText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,9 +108,20 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
     int forks = ssh.forks();
     Map<String, CheckText.HostCheck> results = new LinkedHashMap<>();
     Map<String, ExistingRole> belongings = new ConcurrentHashMap<>();
+    Map<String, ProxyVariables> proxies = new HashMap<>();
+    names.forEach(name ->
+        proxies.put(name, new ProxyVariables(PackageProxy.of(inventory, name).variables())));
     try (Fleet fleet = ssh.fleet(inventory, names)) {
       fleet
-          .each(names, forks, host -> check(host, fix, belongings))
+          .each(
+              names,
+              forks,
+              host ->
+                  check(
+                      host,
+                      fix,
+                      proxies.getOrDefault(host.name(), ProxyVariables.NONE),
+                      belongings))
           .forEach((name, outcome) ->
               results.put(
                   name,
@@ -135,9 +149,10 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
   /// Whatever goes wrong on one host is that host's result and ends nothing on the others.
   ///
   /// @param belongings gets what the host is in a cluster already
-  static CheckText.HostCheck check(Host host, boolean fix, Map<String, ExistingRole> belongings) {
+  static CheckText.HostCheck check(
+      Host host, boolean fix, ProxyVariables proxy, Map<String, ExistingRole> belongings) {
     try {
-      return looked(host, fix, belongings);
+      return looked(host, fix, proxy, belongings);
     } catch (RemoteException e) {
       // The fleet turns this into an outcome.
       throw e;
@@ -156,7 +171,7 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
   }
 
   private static CheckText.HostCheck looked(
-      Host host, boolean fix, Map<String, ExistingRole> belongings) {
+      Host host, boolean fix, ProxyVariables proxy, Map<String, ExistingRole> belongings) {
     HostFacts facts = look(host);
     ExistingRole.of(facts).ifPresent(belonging -> belongings.put(host.name(), belonging));
     List<FitnessRow> rows = judge(host, facts);
@@ -172,7 +187,7 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
           Optional.of(
               String.join(" and ", working) + "; a node that is in service is not changed"));
     }
-    new HostRepair().mend(host, mends, told(host.name()));
+    new HostRepair(proxy).mend(host, mends, told(host.name()));
     return new CheckText.Checked(judge(host, look(host)), mends);
   }
 

@@ -41,6 +41,7 @@ import java.util.Set;
 /// @param reaches what came of a TCP connect to each endpoint that was asked for; absent where the
 ///   host has nothing to try it with
 /// @param missingTools commands that were asked for and are not on the host
+/// @param packages what its package manager says
 /// @param release what is another on another release of its system
 /// @param kept what its files say of the next boot, and which files it has
 public record HostFacts(
@@ -79,11 +80,14 @@ public record HostFacts(
     Leftovers cluster,
     Map<String, Reach> reaches,
     Set<String> missingTools,
+    Packages packages,
     Release release,
     Kept kept) {
 
   /// What Kubespray's second etcd, which holds the events alone, is started with.
   public static final String EVENTS_ETCD = "/etc/etcd-events.env";
+
+  public static final String FAPOLICYD = "fapolicyd";
 
   public HostFacts {
     osIdLike = List.copyOf(osIdLike);
@@ -122,6 +126,19 @@ public record HostFacts(
   /// first.
   public boolean hasEventsEtcd() {
     return kept.files().getOrDefault(EVENTS_ETCD, false);
+  }
+
+  /// Whether fapolicyd runs, which lets only programs start that it trusts.
+  public boolean hasFapolicyd() {
+    return Set.of("active", "activating", "reloading").contains(units.getOrDefault(FAPOLICYD, ""));
+  }
+
+  /// @param installed of the packages that were asked for
+  /// @param hasRepository whether any is configured
+  public record Packages(Set<String> installed, boolean hasRepository) {
+    public Packages {
+      installed = Set.copyOf(installed);
+    }
   }
 
   /// What programs and rules that come from another host find here.

@@ -25,6 +25,39 @@ public final class Tools {
   /// Where etcd's certificates are signed, and where they are judged.
   public static final List<String> FOR_CERTIFICATES = List.of("openssl");
 
+  /// Packages that Kubespray installs on nodes (roles/system_packages), by the names of all
+  /// families; without those that only Ansible's modules need, and those of {@link #OF_A_NODE}.
+  /// With ca-certificates, which makes the copied CAs count.
+  public static final List<String> PACKAGES =
+      List.of(
+          "apparmor",
+          "apparmor-parser",
+          "bash-completion",
+          "ca-certificates",
+          "conntrack",
+          "conntrack-tools",
+          "container-selinux",
+          "curl",
+          "device-mapper",
+          "device-mapper-libs",
+          "e2fsprogs",
+          "ebtables",
+          "ipset",
+          "iputils",
+          "iputils-ping",
+          "ipvsadm",
+          "libseccomp",
+          "libseccomp2",
+          "mergerfs",
+          "nftables",
+          "nss",
+          "openssl",
+          "rsync",
+          "socat",
+          "unzip",
+          "xfsprogs",
+          "zstd");
+
   private Tools() {}
 
   /// All that any host is asked about.

@@ -40,7 +40,7 @@ final class HostSetupReader {
         flag("override_system_hostname", true),
         flag("disable_fapolicyd", true),
         flag("ntp_enabled", false),
-        flag("skip_http_proxy_on_os_packages", false) ? PackageProxy.NONE : proxy(),
+        proxy(),
         unusable);
   }
 
@@ -138,7 +138,10 @@ final class HostSetupReader {
   }
 
   /// Kubespray gives `http_proxy` to dnf for all repositories, and apt falls back on it, too.
-  private PackageProxy proxy() {
+  PackageProxy proxy() {
+    if (flag("skip_http_proxy_on_os_packages", false)) {
+      return PackageProxy.NONE;
+    }
     Map<String, String> variables = new HashMap<>();
     Optional<String> http = text("http_proxy");
     http.ifPresent(address -> variables.put("http_proxy", address));

@@ -14,25 +14,15 @@ public record PackageProxy(Map<String, String> variables) {
     variables = Map.copyOf(variables);
   }
 
-  /// What a program has printed, without the logins of these addresses.
-  public String masked(String text) {
-    String masked = text;
-    for (String address : variables.values()) {
-      String login = SecretText.loginIn(address);
-      if (!login.isEmpty()) {
-        masked = masked.replace(login, "***");
-      }
-      // A program that takes the address apart may print the password alone.
-      int colon = login.indexOf(':');
-      if (colon >= 0 && colon + 1 < login.length()) {
-        masked = masked.replace(login.substring(colon + 1), "***");
-      }
-    }
-    return masked;
+  /// Of any host of an inventory, with or without a role.
+  public static PackageProxy of(Inventory inventory, String host) {
+    return new HostSetupReader(inventory, host).proxy();
   }
 
   @Override
   public String toString() {
-    return masked(new TreeMap<>(variables).toString());
+    Map<String, String> shown = new TreeMap<>(variables);
+    shown.replaceAll((_, address) -> SecretText.maskLogin(address));
+    return shown.toString();
   }
 }

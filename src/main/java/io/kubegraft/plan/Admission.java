@@ -17,6 +17,8 @@ import io.kubegraft.plan.host.Fitness;
 import io.kubegraft.plan.host.FitnessRow;
 import io.kubegraft.plan.host.Libc;
 import io.kubegraft.plan.host.OsFamily;
+import io.kubegraft.plan.host.OwnName;
+import io.kubegraft.plan.host.WantedSetup;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.KubeletStart;
 import io.kubegraft.plan.node.NodeSteps;
@@ -190,7 +192,12 @@ final class Admission {
     outIf(Versions.skew(host, donor, model, controlPlane, state));
     outIf(
         KubeletStart.trouble(
-            host, facts, donor, model, HostIdentities.ofNewcomer(host, facts, state)));
+            host,
+            facts,
+            OwnName.wanted(host, donor, state).orElse(facts.hostname()),
+            donor,
+            model,
+            HostIdentities.ofNewcomer(host, facts, state)));
     if (controlPlane) {
       more.ifPresent(
           running -> outIf(ComponentDifferences.leftOut(host.name(), running, state.settings())));
@@ -275,7 +282,8 @@ final class Admission {
     HostSpec donor =
         node.map(Graft.AsNode::donor).or(() -> member.map(Graft.AsMember::donor)).orElseThrow();
     HostFacts coordinator = looked(state.api().coordinator());
-    Expectations.Donor like = Expectations.Donor.of(donor.name(), looked(donor.name()));
+    Expectations.Donor like =
+        Expectations.Donor.of(donor.name(), looked(donor.name()), host.setup().sysctls());
     String endpoint = Endpoint.forJoining(spec, state);
     return new Expectations(
         host.name(),
@@ -307,7 +315,8 @@ final class Admission {
                 coordinator.skewMillis(),
                 coordinator.skewErrorMillis(),
                 neighbours(host),
-                EtcdHosts.memberAt(host, state).isPresent())));
+                EtcdHosts.memberAt(host, state).isPresent())),
+        WantedSetup.of(host, donor, state));
   }
 
   private List<Linked> programs(Graft.AsMember member) {

@@ -17,6 +17,7 @@ import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.CopyWays;
+import io.kubegraft.plan.node.HostNotes;
 import io.kubegraft.plan.node.NodeSteps;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Graft;
@@ -100,6 +101,7 @@ public final class Planner {
         .flatMap(running -> ComponentDifferences.note(running, state.settings()).stream())
         .forEach(notes::add);
     notes.addAll(OtherSettings.notes(grafts));
+    notes.addAll(HostNotes.of(grafts, state));
     notes.addAll(CopyWays.notes(grafts, state));
     quorum(grafts, leftOut).or(() -> begun(grafts, leftOut)).ifPresent(refusals::add);
     if (!refusals.isEmpty()) {

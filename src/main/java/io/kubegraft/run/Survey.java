@@ -11,6 +11,7 @@ import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.OwnedPackage;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.call.ObserveException;
@@ -93,10 +94,8 @@ public final class Survey {
     HostProbe probe = new HostProbe();
     SequencedMap<String, HostState> hosts = new LinkedHashMap<>();
     List<String> first = List.copyOf(HostsToRead.first(spec, state, scope));
-    HostProbe.Ask asked =
-        first.isEmpty()
-            ? HostProbe.Ask.standard()
-            : HostProbe.Ask.standard().reaching(endpoints(fleet, spec, state));
+    HostProbe.Ask usual = usual(spec);
+    HostProbe.Ask asked = first.isEmpty() ? usual : usual.reaching(endpoints(fleet, spec, state));
     if (!first.isEmpty()) {
       fleet
           .each(first, forks, host -> probe.look(host, asked))
@@ -106,8 +105,7 @@ public final class Survey {
     HostsToRead toRead = HostsToRead.then(spec, with(state, hosts), scope);
     for (int round = 1; round <= DONORS && !toRead.hosts().isEmpty(); round++) {
       HostsToRead now = toRead;
-      HostProbe.Ask ofOthers =
-          HostProbe.Ask.standard().reaching(CopyWays.endpoints(spec, with(state, hosts), scope));
+      HostProbe.Ask ofOthers = usual.reaching(CopyWays.endpoints(spec, with(state, hosts), scope));
       fleet
           .each(
               List.copyOf(now.hosts()),
@@ -131,6 +129,14 @@ public final class Survey {
     again(
         fleet, forks, probe, first, hosts, asked, models.nodes().values(), models.etcd().values());
     return new Findings(with(state, hosts), models);
+  }
+
+  /// With the kernel settings and packages that the inventory names.
+  private static HostProbe.Ask usual(ClusterSpec spec) {
+    List<HostSetup> setups = spec.hosts().stream().map(HostSpec::setup).distinct().toList();
+    return HostProbe.Ask.standard()
+        .withSysctls(setups.stream().flatMap(it -> it.sysctls().keySet().stream()).toList())
+        .withPackages(setups.stream().flatMap(it -> it.packages().stream()).toList());
   }
 
   /// What newcomers can get of the packages that donors' programs are from.

@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.host.Fitness;
 import io.kubegraft.problem.Next;
@@ -44,7 +45,8 @@ class CheckCommandTest {
   void aNodeInServiceIsNeverMended(String unit, String state) throws IOException {
     put("/units/" + unit + ".service", state);
 
-    CheckText.HostCheck check = CheckCommand.check(host(), true, new HashMap<>());
+    CheckText.HostCheck check =
+        CheckCommand.check(host(), true, ProxyVariables.NONE, new HashMap<>());
 
     assertThat(check)
         .isInstanceOfSatisfying(
@@ -64,7 +66,7 @@ class CheckCommandTest {
   void aHostWhoseKubeletIsAtRestIsMended(String state) throws IOException {
     put("/units/kubelet.service", state);
 
-    CheckCommand.check(host(), true, new HashMap<>());
+    CheckCommand.check(host(), true, ProxyVariables.NONE, new HashMap<>());
 
     assertThat(Files.readString(root.resolve(FORWARD.substring(1)))).isEqualTo("1\n");
   }
@@ -73,7 +75,7 @@ class CheckCommandTest {
   void withoutFixNothingIsMendedAndNothingIsSaidOfIt() throws IOException {
     put("/units/kubelet.service", "active");
 
-    assertThat(CheckCommand.check(host(), false, new HashMap<>()))
+    assertThat(CheckCommand.check(host(), false, ProxyVariables.NONE, new HashMap<>()))
         .isInstanceOfSatisfying(
             CheckText.Checked.class, checked -> assertThat(checked.notMended()).isEmpty());
     assertThat(Files.readString(root.resolve(FORWARD.substring(1)))).isEqualTo("0\n");
@@ -85,7 +87,7 @@ class CheckCommandTest {
     AtomicInteger scripts = new AtomicInteger();
     LocalHost host = host().editing(script -> scripts.incrementAndGet() == 2 ? "exit 7" : script);
 
-    assertThat(CheckCommand.check(host, true, new HashMap<>()))
+    assertThat(CheckCommand.check(host, true, ProxyVariables.NONE, new HashMap<>()))
         .isInstanceOfSatisfying(
             CheckText.Failed.class,
             failed -> {
@@ -102,7 +104,7 @@ class CheckCommandTest {
               throw new IllegalStateException("unthinkable");
             });
 
-    assertThat(CheckCommand.check(host, false, new HashMap<>()))
+    assertThat(CheckCommand.check(host, false, ProxyVariables.NONE, new HashMap<>()))
         .isInstanceOfSatisfying(
             CheckText.Failed.class,
             failed -> assertThat(failed.problem().what()).contains("unthinkable"));

@@ -2,10 +2,12 @@ package io.kubegraft.graft.host;
 
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.graft.step.PackageLock;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.observe.host.Script;
+import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -20,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Puts right what can be put right on a host without a reboot: one script that does it all, then
@@ -28,28 +29,36 @@ import org.jspecify.annotations.Nullable;
 public final class HostRepair {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(10);
+  private static final int INSTALLING = 0;
   private static final String SCRIPT = Script.beside(HostRepair.class, "mend.sh");
 
-  private final HostProbe probe;
+  private final ProxyVariables proxy;
 
-  public HostRepair() {
-    this(new HostProbe());
-  }
-
-  HostRepair(HostProbe probe) {
-    this.probe = probe;
+  /// @param proxy for the host's package manager
+  public HostRepair(ProxyVariables proxy) {
+    this.proxy = proxy;
   }
 
   /// @throws StepException naming each mend that failed, what was found and what was wanted
   ///
   /// @param progress told while another program is waited for
-  public void mend(Host host, List<Mend> mends, Work.Progress progress) {
+  /// @return the packages that were tried in vain, and why
+  public Optional<String> mend(Host host, List<Mend> mends, Work.Progress progress) {
+    require(
+        host, mends.stream().filter(it -> !(it instanceof Mend.TryPackages)).toList(), progress);
+    return mends.stream()
+        .filter(Mend.TryPackages.class::isInstance)
+        .findFirst()
+        .flatMap(packages -> tryOut(host, (Mend.TryPackages) packages, progress));
+  }
+
+  private void require(Host host, List<Mend> mends, Work.Progress progress) {
     if (mends.isEmpty()) {
       return;
     }
     List<Mend> ordered = mends.stream().sorted(Comparator.comparingInt(HostRepair::turn)).toList();
     Map<Integer, String> failed = act(host, ordered, progress);
-    HostFacts facts = probe.look(host, ask(ordered));
+    HostFacts facts = new HostProbe().look(host, ask(ordered));
     List<String> problems = new ArrayList<>();
     for (int i = 0; i < ordered.size(); i++) {
       Optional<String> problem = problem(ordered.get(i), facts, failed.get(i));
@@ -64,34 +73,61 @@ public final class HostRepair {
     }
   }
 
+  private Optional<String> tryOut(Host host, Mend.TryPackages tried, Work.Progress progress) {
+    String why;
+    try {
+      why = act(host, List.of(tried), progress).getOrDefault(0, "");
+    } catch (StepException e) {
+      if (e.problem().code() != Code.PACKAGE_BUSY) {
+        throw e;
+      }
+      why = "its package manager stayed in use";
+    }
+    String reason = " (" + (why.isEmpty() ? "in no repository" : why) + ")";
+    return lacking(tried.packages(), new HostProbe().look(host, ask(List.of(tried))))
+        .map(names -> names + reason);
+  }
+
+  private static Optional<String> lacking(List<String> packages, HostFacts facts) {
+    List<String> left = new ArrayList<>(packages);
+    left.removeAll(facts.packages().installed());
+    return left.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", left));
+  }
+
   private static Next next(Host host, List<Mend> mends, HostFacts facts) {
     return Next.all(
             mends.stream()
                 .filter(mend -> problem(mend, facts, null).isPresent())
-                .flatMap(mend ->
-                    mend instanceof Mend.InstallTools install
-                        ? Stream.of(Next.on(host.name(), install.byHand()))
-                        : Stream.empty()))
+                .map(mend -> byHand(host, mend)))
         .then(Next.kubegraft("check " + host.name()));
+  }
+
+  private static Next byHand(Host host, Mend mend) {
+    if (mend instanceof Mend.ExtraPackages extra) {
+      return Next.on(host.name(), extra.byHand()).as("or correct kubegraft_extra_packages");
+    }
+    return mend instanceof Mend.InstallTools tools
+        ? Next.on(host.name(), tools.byHand())
+        : Next.none();
   }
 
   /// A tool may be what the rest is done with; a module brings its settings.
   private static int turn(Mend mend) {
     return switch (mend) {
       // sudo waits for it at each call.
-      case Mend.OwnName _ -> -1;
-      case Mend.InstallTools _ -> 0;
+      case Mend.OwnName _, Mend.Hostname _ -> -1;
+      case Mend.InstallTools _, Mend.ExtraPackages _, Mend.TryPackages _ -> INSTALLING;
       case Mend.LoadModule _ -> 1;
       case Mend.Sysctl _ -> 2;
       case Mend.KeepModules _, Mend.KeepSettings _ -> 3;
-      case Mend.StopFirewall _ -> 4;
+      case Mend.StopFirewall _, Mend.StopFapolicyd _ -> 4;
       case Mend.SwapOff _ -> 5;
       case Mend.SelinuxPermissive _ -> 6;
     };
   }
 
   /// Returns what the script itself says went wrong, by the mend's place.
-  private static Map<Integer, String> act(Host host, List<Mend> mends, Work.Progress progress) {
+  private Map<Integer, String> act(Host host, List<Mend> mends, Work.Progress progress) {
     StringBuilder script =
         new StringBuilder("# fix the host\n").append(SCRIPT).append("mends() {\n");
     for (int i = 0; i < mends.size(); i++) {
@@ -100,11 +136,11 @@ public final class HostRepair {
       }
     }
     script.append("}\n\nmain </dev/null\n");
-    boolean installs = mends.stream().anyMatch(Mend.InstallTools.class::isInstance);
+    boolean installs = mends.stream().anyMatch(it -> turn(it) == INSTALLING);
     Output output =
         installs
             ? new PackageLock(host)
-                .whenFree(progress, () -> host.run(script.toString(), INSTALL_LIMIT))
+                .whenFree(progress, () -> proxy.run(host, script.toString(), INSTALL_LIMIT))
             : host.run(script.toString(), LIMIT);
     List<String> lines = output.stdout().lines().toList();
     if (!output.ok() || lines.isEmpty() || !lines.getLast().equals("end")) {
@@ -131,10 +167,13 @@ public final class HostRepair {
   private static List<String> attempts(Mend mend) {
     return switch (mend) {
       case Mend.InstallTools(List<String> _, String manager, List<String> packages, String _) ->
-          List.of(
-              "with_login install_tools "
-                  + name(manager)
-                  + packages.stream().map(it -> " " + name(it)).collect(Collectors.joining()));
+          List.of("with_proxy install_tools " + name(manager) + names(packages));
+      case Mend.ExtraPackages(String manager, List<String> packages, String _) ->
+          List.of("with_proxy install_tools " + name(manager) + names(packages));
+      case Mend.TryPackages(String manager, List<String> packages) ->
+          List.of("with_proxy try_packages " + name(manager) + names(packages));
+      case Mend.Hostname(String _, String wanted) -> List.of("set_hostname " + name(wanted));
+      case Mend.StopFapolicyd _ -> List.of("stop_unit " + HostFacts.FAPOLICYD);
       case Mend.LoadModule(String module, String file) ->
           List.of("load_module " + module(module) + " " + Shell.quote(file));
       case Mend.Sysctl(String key, String _, String wanted, String file) ->
@@ -148,10 +187,14 @@ public final class HostRepair {
               .map(it -> "keep_setting " + setting(it.getKey(), it.getValue(), file))
               .toList();
       case Mend.OwnName(String name) -> List.of("own_name " + name(name));
-      case Mend.StopFirewall(String unit) -> List.of("stop_firewall " + name(unit));
+      case Mend.StopFirewall(String unit) -> List.of("stop_unit " + name(unit));
       case Mend.SwapOff _ -> List.of("swap_off");
       case Mend.SelinuxPermissive _ -> List.of("selinux_permissive");
     };
+  }
+
+  private static String names(List<String> packages) {
+    return packages.stream().map(it -> " " + name(it)).collect(Collectors.joining());
   }
 
   private static String module(String name) {
@@ -181,6 +224,7 @@ public final class HostRepair {
     List<String> modules = new ArrayList<>();
     List<String> units = new ArrayList<>();
     List<String> tools = new ArrayList<>();
+    List<String> packages = new ArrayList<>();
     for (Mend mend : mends) {
       switch (mend) {
         case Mend.InstallTools(List<String> missing, String _, List<String> _, String _) ->
@@ -188,19 +232,31 @@ public final class HostRepair {
         case Mend.LoadModule(String module, String _) -> modules.add(module);
         case Mend.Sysctl(String key, String _, String _, String _) -> sysctls.add(key);
         case Mend.StopFirewall(String unit) -> units.add(unit);
+        case Mend.StopFapolicyd _ -> units.add(HostFacts.FAPOLICYD);
+        case Mend.ExtraPackages extra -> packages.addAll(extra.packages());
+        case Mend.TryPackages tried -> packages.addAll(tried.packages());
         case Mend.KeepModules _,
             Mend.KeepSettings _,
             Mend.SwapOff _,
             Mend.SelinuxPermissive _,
+            Mend.Hostname _,
             Mend.OwnName _ -> {}
       }
     }
-    return new HostProbe.Ask(List.of(), sysctls, modules, units, List.of(), tools);
+    return new HostProbe.Ask(List.of(), sysctls, modules, units, List.of(), tools)
+        .withPackages(packages);
   }
 
   private static Optional<String> problem(Mend mend, HostFacts facts, @Nullable String why) {
     Optional<String> seen =
         switch (mend) {
+          case Mend.TryPackages tried -> lacking(tried.packages(), facts);
+          case Mend.ExtraPackages extra ->
+              lacking(extra.packages(), facts).map(names -> "found no package " + names);
+          case Mend.Hostname(String _, String wanted) ->
+              Optional.of("found " + facts.hostname())
+                  .filter(_ -> !facts.hostname().equals(wanted));
+          case Mend.StopFapolicyd _ -> stopped(HostFacts.FAPOLICYD, facts);
           case Mend.InstallTools(List<String> tools, String _, List<String> _, String _) -> {
             List<String> left = tools.stream().filter(facts.missingTools()::contains).toList();
             yield left.isEmpty()
@@ -217,13 +273,13 @@ public final class HostRepair {
               kept(facts, file, settings);
           case Mend.Sysctl(String key, String _, String wanted, String _) -> {
             String found = facts.sysctls().getOrDefault(key, "absent");
-            yield found.equals(wanted)
+            yield Kernel.same(key, found, wanted)
                 ? Optional.empty()
                 : Optional.of("found " + found + ", expected " + wanted);
           }
           case Mend.OwnName(String name) ->
               facts.network().nameless().map(it -> name + " still has no address there");
-          case Mend.StopFirewall(String unit) -> firewall(unit, facts);
+          case Mend.StopFirewall(String unit) -> stopped(unit, facts);
           case Mend.SwapOff _ -> swap(facts);
           case Mend.SelinuxPermissive _ ->
               facts.selinux().equals("Enforcing") || facts.kept().selinux().equals("enforcing")
@@ -255,7 +311,7 @@ public final class HostRepair {
         : Optional.of("it still lacks " + String.join(", ", left));
   }
 
-  private static Optional<String> firewall(String unit, HostFacts facts) {
+  private static Optional<String> stopped(String unit, HostFacts facts) {
     String state = facts.units().getOrDefault(unit, "unknown");
     boolean off = state.equals("inactive") || state.equals("failed") || state.equals("not-found");
     return off && !facts.firewalls().contains(unit)

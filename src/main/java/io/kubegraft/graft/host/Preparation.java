@@ -1,6 +1,7 @@
 package io.kubegraft.graft.host;
 
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.HostProbe;
@@ -13,6 +14,8 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// The guard before anything is put on a host: looks at it afresh, judges it by the rules that the
@@ -24,9 +27,15 @@ public final class Preparation implements Work {
 
   private final Host host;
   private final Prepare action;
+  private final ProxyVariables proxy;
   private List<Mend> mends = List.of();
 
   public Preparation(Host host, Prepare action) {
+    this(host, action, ProxyVariables.NONE);
+  }
+
+  public Preparation(Host host, Prepare action, ProxyVariables proxy) {
+    this.proxy = proxy;
     this.host = host;
     this.action = action;
   }
@@ -40,8 +49,8 @@ public final class Preparation implements Work {
   @Override
   public String act(Progress progress) {
     progress.at("fixing");
-    new HostRepair().mend(host, mends, progress);
-    return inWords();
+    Optional<String> inVain = new HostRepair(proxy).mend(host, mends, progress);
+    return inWords() + inVain.map(what -> Mend.TryPackages.IN_VAIN + what).orElse("");
   }
 
   /// The plan has listed most of it already.
@@ -59,7 +68,8 @@ public final class Preparation implements Work {
 
   @Override
   public void verify(Progress progress) {
-    List<Mend> left = Fitness.mends(judged());
+    List<Mend> left =
+        Fitness.mends(judged()).stream().filter(it -> !(it instanceof Mend.TryPackages)).toList();
     if (!left.isEmpty()) {
       throw new StepException(
           Code.MEND_FAILED,
@@ -77,6 +87,9 @@ public final class Preparation implements Work {
         HostProbe.Ask.standard()
             .reaching(expectations.cluster().map(it -> List.of(it.asked())).orElse(List.of()))
             .having(expectations.donor().stream().flatMap(donor -> donor.paths().stream()).toList())
+            .withSysctls(
+                expectations.donor().map(Expectations.Donor::additionalSysctls).orElse(Set.of()))
+            .withPackages(expectations.setup().extraPackages())
             .roomIn(
                 expectations.donor().stream().flatMap(donor -> donor.folders().stream()).toList());
     HostFacts facts = new HostProbe().look(host, ask);

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.step.PackageLock;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action.InstallPackages;
@@ -22,8 +23,14 @@ public final class PackageInstall implements Work {
 
   private final Host newcomer;
   private final InstallPackages action;
+  private final ProxyVariables proxy;
 
   public PackageInstall(Host newcomer, InstallPackages action) {
+    this(newcomer, action, ProxyVariables.NONE);
+  }
+
+  public PackageInstall(Host newcomer, InstallPackages action, ProxyVariables proxy) {
+    this.proxy = proxy;
     this.newcomer = newcomer;
     this.action = action;
   }
@@ -35,12 +42,13 @@ public final class PackageInstall implements Work {
   }
 
   private boolean areHeld() {
-    return newcomer
+    return proxy
         .run(
+            newcomer,
             """
             # look which packages are held
-            held=$( { apt-mark showhold || with_login dnf -q versionlock list ||
-              with_login yum -q versionlock list; } 2>/dev/null)
+            held=$( { apt-mark showhold || with_proxy dnf -q versionlock list ||
+              with_proxy yum -q versionlock list; } 2>/dev/null)
             for p in %s; do echo "$held" | grep -q -x -e "$p" -e "$p-[0-9].*" -e "[0-9]*:$p-[0-9].*" || exit 1; done
             """
                 .formatted(Shell.words(action.held())),
@@ -95,11 +103,12 @@ public final class PackageInstall implements Work {
           fi
           return 1
         }
-        with_login packages
+        with_proxy packages
         """
             .formatted(words("="), words("-"), names());
     Output output =
-        new PackageLock(newcomer).whenFree(progress, () -> newcomer.run(script, INSTALL_LIMIT));
+        new PackageLock(newcomer)
+            .whenFree(progress, () -> proxy.run(newcomer, script, INSTALL_LIMIT));
     if (!output.ok()) {
       throw new StepException(
           Code.PACKAGE,
@@ -136,15 +145,20 @@ public final class PackageInstall implements Work {
     if (action.held().isEmpty()) {
       return;
     }
-    newcomer.must(
-        """
-        # hold packages
-        if command -v apt-mark >/dev/null 2>&1; then apt-mark hold %1$s >/dev/null
-        elif command -v dnf >/dev/null 2>&1; then with_login dnf -q versionlock add %1$s
-        else with_login yum -q versionlock add %1$s; fi
-        """
-            .formatted(Shell.words(action.held())),
-        LIMIT);
+    Output output =
+        proxy.run(
+            newcomer,
+            """
+            # hold packages
+            if command -v apt-mark >/dev/null 2>&1; then apt-mark hold %1$s >/dev/null
+            elif command -v dnf >/dev/null 2>&1; then with_proxy dnf -q versionlock add %1$s
+            else with_proxy yum -q versionlock add %1$s; fi
+            """
+                .formatted(Shell.words(action.held())),
+            LIMIT);
+    if (!output.ok()) {
+      throw output.failure(newcomer.name());
+    }
   }
 
   private String inWords() {

@@ -86,7 +86,7 @@ public final class HostProbe {
   }
 
   private static String script() {
-    return Script.named("probe.sh");
+    return Script.named("packages.sh") + Script.named("probe.sh");
   }
 
   /// The host's clock minus ours.
@@ -105,6 +105,7 @@ public final class HostProbe {
   /// @param endpoints `host:port`, to which that host shall try a TCP connect
   /// @param tools commands
   /// @param files whose being there matters
+  /// @param packages by the package manager's names
   public record Ask(
       List<String> paths,
       List<String> sysctls,
@@ -112,7 +113,8 @@ public final class HostProbe {
       List<String> units,
       List<String> endpoints,
       List<String> tools,
-      List<String> files) {
+      List<String> files,
+      List<String> packages) {
     /// What a name may consist of. All of it is harmless in a shell's word.
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9/_.:@\\[\\]%+-]+");
 
@@ -124,6 +126,7 @@ public final class HostProbe {
       endpoints = words(endpoints);
       tools = words(tools);
       files = words(files);
+      packages = words(packages);
     }
 
     public Ask(
@@ -133,7 +136,7 @@ public final class HostProbe {
         List<String> units,
         List<String> endpoints,
         List<String> tools) {
-      this(paths, sysctls, modules, units, endpoints, tools, List.of());
+      this(paths, sysctls, modules, units, endpoints, tools, List.of(), List.of());
     }
 
     private static List<String> words(List<String> words) {
@@ -173,7 +176,8 @@ public final class HostProbe {
               "ip_vs_wrr",
               "ip_vs_sh",
               "nf_conntrack"),
-          List.of("containerd", "crio", "docker", "cri-docker", "kubelet", "etcd"),
+          List.of(
+              "containerd", "crio", "docker", "cri-docker", "kubelet", "etcd", HostFacts.FAPOLICYD),
           List.of(),
           Tools.all(),
           List.of(
@@ -191,35 +195,36 @@ public final class HostProbe {
               "/lib64/ld-linux-x86-64.so.2",
               "/lib/ld-linux-aarch64.so.1",
               "/lib/ld-musl-x86_64.so.1",
-              "/lib/ld-musl-aarch64.so.1"));
+              "/lib/ld-musl-aarch64.so.1"),
+          Tools.PACKAGES);
     }
 
     public Ask reaching(List<String> endpoints) {
-      return new Ask(paths, sysctls, modules, units, endpoints, tools, files);
+      return new Ask(paths, sysctls, modules, units, endpoints, tools, files, packages);
     }
 
     /// And whether these are there, too.
     public Ask having(Collection<String> more) {
-      return new Ask(
-          paths,
-          sysctls,
-          modules,
-          units,
-          endpoints,
-          tools,
-          Stream.concat(files.stream(), more.stream()).distinct().toList());
+      return new Ask(paths, sysctls, modules, units, endpoints, tools, both(files, more), packages);
     }
 
     /// And how much room is in these folders.
     public Ask roomIn(Collection<String> more) {
-      return new Ask(
-          Stream.concat(paths.stream(), more.stream()).distinct().toList(),
-          sysctls,
-          modules,
-          units,
-          endpoints,
-          tools,
-          files);
+      return new Ask(both(paths, more), sysctls, modules, units, endpoints, tools, files, packages);
+    }
+
+    /// And these kernel settings.
+    public Ask withSysctls(Collection<String> more) {
+      return new Ask(paths, both(sysctls, more), modules, units, endpoints, tools, files, packages);
+    }
+
+    /// And whether these packages are installed.
+    public Ask withPackages(Collection<String> more) {
+      return new Ask(paths, sysctls, modules, units, endpoints, tools, files, both(packages, more));
+    }
+
+    private static List<String> both(List<String> some, Collection<String> more) {
+      return Stream.concat(some.stream(), more.stream()).distinct().toList();
     }
 
     /// Whether an answer to this question tells all that another one asks of files and folders.
@@ -229,7 +234,7 @@ public final class HostProbe {
 
     /// The units in the order in which the script asks for them, as they were named.
     List<String> allUnits() {
-      return Stream.concat(units.stream(), FIREWALL_UNITS.stream()).distinct().toList();
+      return both(units, FIREWALL_UNITS);
     }
 
     private String asShell() {
@@ -240,7 +245,8 @@ public final class HostProbe {
           + words("ask_units", allUnits().stream().map(Ask::unitName))
           + words("ask_endpoints", endpoints.stream())
           + words("ask_tools", tools.stream())
-          + words("ask_files", files.stream());
+          + words("ask_files", files.stream())
+          + words("ask_packages", packages.stream());
     }
 
     private static String words(String variable, Stream<String> words) {

@@ -111,6 +111,7 @@ final class ProbeAnswer {
         leftovers(),
         reaches(),
         Set.copyOf(all("missing")),
+        new HostFacts.Packages(Set.copyOf(all("package")), lines.containsKey("repository")),
         release(),
         new KeptLines(this).kept());
   }

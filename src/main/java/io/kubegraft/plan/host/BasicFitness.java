@@ -83,6 +83,14 @@ final class BasicFitness {
         .toList();
   }
 
+  /// It trusts only programs of packages, so neither copied ones nor those of containers start.
+  /// Kubespray stops it.
+  static Optional<FitnessRow> fapolicyd(HostFacts facts, Expectations expectations) {
+    return facts.hasFapolicyd() && !expectations.setup().keepsFapolicyd()
+        ? Optional.of(FitnessRow.mendable("fapolicyd", "on", "off", new Mend.StopFapolicyd()))
+        : Optional.empty();
+  }
+
   static FitnessRow swap(HostFacts facts, Expectations expectations) {
     Optional<Donor> donor = expectations.donor();
     List<String> found = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.kubegraft.plan.host.Expectations.Donor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,12 @@ final class Boot {
   /// Of all that files bring, the settings that Kubespray makes and the modules that are loaded,
   /// each in the one file that has the last word. What else an administrator has put there is the
   /// host's own. What stands in a file that the donor's boot doesn't read is meant to be so, too.
-  static Map<String, Map<String, String>> ofKubespray(Kept kept, Set<String> loaded) {
+  ///
+  /// @param additional settings of the inventory; one without a value keeps the donor's
+  static Map<String, Map<String, String>> ofKubespray(
+      Kept kept, Set<String> loaded, Map<String, Optional<String>> additional) {
+    Set<String> keys = new HashSet<>(Kernel.ofKubespray().keySet());
+    keys.addAll(additional.keySet());
     Map<String, String> lastFile = new HashMap<>();
     Map<String, String> values = new HashMap<>();
     kept.boot().entrySet().stream()
@@ -45,11 +51,18 @@ final class Boot {
                 .forEach((name, value) -> {
                   boolean module = isModules(entry.getKey());
                   String key = module ? Kernel.heir(name) : name;
-                  if (module ? loaded.contains(key) : Kernel.ofKubespray().containsKey(key)) {
+                  if (module ? loaded.contains(key) : keys.contains(key) && !value.isEmpty()) {
                     lastFile.put(key, entry.getKey());
                     values.put(key, value);
                   }
                 }));
+    // Kubespray has all its settings in one file, and this one on every node.
+    String kubesprays = lastFile.getOrDefault("net.ipv4.ip_forward", Mend.Sysctl.OWN_FILE);
+    additional.forEach((key, value) ->
+        value.ifPresent(wanted -> {
+          lastFile.putIfAbsent(key, kubesprays);
+          values.put(key, wanted);
+        }));
     Map<String, Map<String, String>> own = new TreeMap<>();
     lastFile.forEach((key, file) ->
         own.computeIfAbsent(file, _ -> new TreeMap<>()).put(key, values.getOrDefault(key, "")));
@@ -90,6 +103,16 @@ final class Boot {
         .findFirst();
   }
 
+  /// The settings that only `additional_sysctl` names.
+  static SortedMap<String, String> additional(Donor donor) {
+    SortedMap<String, String> settings = new TreeMap<>();
+    donor.boot().entrySet().stream()
+        .filter(file -> !isModules(file.getKey()))
+        .forEach(file -> settings.putAll(file.getValue()));
+    settings.keySet().removeAll(Kernel.ofKubespray().keySet());
+    return settings;
+  }
+
   /// In which file this host keeps a setting or a module that the donor keeps in one.
   static Optional<String> file(HostFacts facts, Optional<Donor> donor, String key) {
     return donor.stream()
@@ -102,11 +125,15 @@ final class Boot {
   static List<FitnessRow> rows(HostFacts facts, Donor donor) {
     SortedMap<String, SortedMap<String, String>> wanted = new TreeMap<>();
     Map<String, String> origins = new HashMap<>();
+    Map<String, String> additional = additional(donor);
     new TreeMap<>(donor.boot())
         .forEach((file, entries) -> {
           String place = onHost(file, facts.kept());
           entries.forEach((key, value) -> {
-            if (isModules(file) || Kernel.has(facts, key)) {
+            // One that the donor's kernel has may come with a module that is loaded later.
+            if (isModules(file)
+                || Kernel.has(facts, key)
+                || (additional.containsKey(key) && donor.sysctls().containsKey(key))) {
               wanted.computeIfAbsent(place, _ -> new TreeMap<>()).put(key, value);
               origins.put(place, file);
             }

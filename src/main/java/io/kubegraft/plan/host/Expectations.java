@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /// @param packages what will be installed on it anyway
 /// @param donor the sibling it is modelled on
 /// @param cluster the cluster it is to be part of; empty for a look at a host by itself
+/// @param setup what its system gets besides
 public record Expectations(
     String host,
     String nodeName,
@@ -37,7 +38,8 @@ public record Expectations(
     boolean etcdCertificates,
     Set<String> packages,
     Optional<Donor> donor,
-    Optional<Cluster> cluster) {
+    Optional<Cluster> cluster,
+    WantedSetup setup) {
   public Expectations {
     packages = Set.copyOf(packages);
   }
@@ -59,7 +61,8 @@ public record Expectations(
         false,
         Set.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        WantedSetup.NONE);
   }
 
   /// What a newcomer must be like.
@@ -69,7 +72,8 @@ public record Expectations(
   /// @param listening the ports it listens on
   /// @param osLike `ID` of os-release first, then `ID_LIKE`
   /// @param firewalls those that are on there
-  /// @param boot what its files bring at boot of what is Kubespray's, by file
+  /// @param boot what its files bring at boot of what is Kubespray's, and `additional_sysctl`, by
+  ///   file
   /// @param swapMasked whether its swap.target is masked
   /// @param swapTaken whether its kubelet runs with swap on (`failSwapOn: false`)
   /// @param binDir where its programs lie
@@ -110,8 +114,14 @@ public record Expectations(
 
     /// Of what was probed, only what a newcomer is compared with.
     public static Donor of(String name, HostFacts facts) {
+      return of(name, facts, Map.of());
+    }
+
+    /// @param additional the newcomer's `additional_sysctl`
+    public static Donor of(String name, HostFacts facts, Map<String, Optional<String>> additional) {
       Map<String, String> sysctls = new LinkedHashMap<>(facts.sysctls());
-      sysctls.keySet().retainAll(Kernel.ofKubespray().keySet());
+      Set<String> usual = Kernel.ofKubespray().keySet();
+      sysctls.keySet().removeIf(key -> !usual.contains(key) && !additional.containsKey(key));
       Set<Integer> listening =
           facts.listening().stream()
               .filter(Ports.WHERE_THE_DONOR_HAS_IT::containsKey)
@@ -133,7 +143,7 @@ public record Expectations(
           modules,
           listening,
           facts.firewalls(),
-          Boot.ofKubespray(facts.kept(), modules),
+          Boot.ofKubespray(facts.kept(), modules, additional),
           facts.kept().swapMasked(),
           false,
           "/usr/local/bin",
@@ -233,6 +243,11 @@ public record Expectations(
           .flatMap(each -> each)
           .distinct()
           .toList();
+    }
+
+    /// Kernel settings that are looked at on the newcomer beyond Kubespray's own.
+    public Set<String> additionalSysctls() {
+      return Boot.additional(this).keySet();
     }
 
     /// Where room is needed.

@@ -27,6 +27,7 @@ public final class Fitness {
         });
     rows.add(Remains.row(facts, expectations));
     rows.addAll(BasicFitness.firewall(facts, expectations));
+    BasicFitness.fapolicyd(facts, expectations).ifPresent(rows::add);
     if (expectations.node()) {
       rows.add(BasicFitness.swap(facts, expectations));
     }
@@ -37,7 +38,7 @@ public final class Fitness {
       expectations.donor().ifPresent(donor -> rows.addAll(Boot.rows(facts, donor)));
       rows.addAll(Kernel.cgroups(facts, expectations));
     }
-    OwnName.row(facts).ifPresent(rows::add);
+    OwnName.row(facts, expectations).ifPresent(rows::add);
     rows.add(ClusterFitness.clock(facts, expectations));
     rows.addAll(UniqueIdentity.rows(facts, expectations));
     rows.add(Ports.free(facts, expectations, Remains.ours(facts, expectations)));
@@ -46,6 +47,7 @@ public final class Fitness {
     rows.addAll(Disks.rows(facts, expectations));
     rows.add(BasicFitness.tools(facts, expectations));
     if (expectations.node()) {
+      rows.addAll(Packages.rows(facts, expectations));
       expectations
           .donor()
           .ifPresent(donor -> rows.addAll(ClusterFitness.needs(facts, donor, expectations.host())));

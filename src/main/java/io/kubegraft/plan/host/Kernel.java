@@ -5,14 +5,17 @@ import io.kubegraft.plan.host.Expectations.Donor;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The kernel: its version, modules and settings, cgroups.
 public final class Kernel {
@@ -31,6 +34,16 @@ public final class Kernel {
 
   /// What kubelet insists on (kubeadm's list of required cgroup subsystems).
   private static final List<String> CONTROLLERS = List.of("cpu", "cpuset", "memory", "pids");
+
+  /// Settings that are there only while a module is, by the beginning of their keys.
+  private static final Map<String, String> OF_MODULE =
+      Map.of(
+          "net.bridge.", "br_netfilter",
+          "net.ipv4.vs.", "ip_vs",
+          "net.netfilter.nf_conntrack", "nf_conntrack",
+          "net.nf_conntrack", "nf_conntrack");
+
+  private static final Pattern PORTS = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
   private Kernel() {}
 
@@ -196,20 +209,61 @@ public final class Kernel {
                             wanted + ", as on " + donor(expectations))));
           }
         });
+    expectations
+        .donor()
+        .ifPresent(donor ->
+            Boot.additional(donor)
+                .forEach((key, value) -> {
+                  if (willHave(facts, donor, key)) {
+                    rows.add(
+                        setting(facts, expectations, key, value, value + " (additional_sysctl)"));
+                  }
+                }));
     return rows;
   }
 
-  /// A setting that this kernel hasn't got is none to be wanted of it; a bridge's come with the
-  /// module.
-  static boolean has(HostFacts facts, String key) {
-    return facts.sysctls().containsKey(key) || key.startsWith("net.bridge.");
+  /// Of the keys of `additional_sysctl` those that are not set now, each with the reason.
+  public static List<String> notSet(HostFacts facts, Expectations expectations, Set<String> keys) {
+    Donor donor = expectations.donor().orElseThrow();
+    List<String> left = new ArrayList<>();
+    for (String key : new TreeSet<>(keys)) {
+      if (Boot.value(donor, key).isEmpty()) {
+        left.add(key + " (its value can't be read, and no file of the donor has it)");
+      } else if (!has(facts, key) && !willHave(facts, donor, key)) {
+        left.add(
+            key
+                + (donor.sysctls().containsKey(key)
+                    ? " (the kernel has no such setting now; it is saved for the next boot)"
+                    : " (the kernel has no such setting)"));
+      }
+    }
+    return left;
   }
 
-  /// A bridge setting that is absent comes with br_netfilter; any other should have been there.
+  /// Whether the kernel has a setting once the donor's modules are loaded.
+  private static boolean willHave(HostFacts facts, Donor donor, String key) {
+    return facts.sysctls().containsKey(key)
+        || (donor.sysctls().containsKey(key)
+            && OF_MODULE.entrySet().stream()
+                .filter(it -> key.startsWith(it.getKey()))
+                .map(Map.Entry::getValue)
+                .anyMatch(module ->
+                    donor.modules().contains(module)
+                        && !facts.modules().getOrDefault(module, true)));
+  }
+
+  /// A setting that this kernel hasn't got is none to be wanted of it; Kubespray's for bridges come
+  /// with the module.
+  static boolean has(HostFacts facts, String key) {
+    return facts.sysctls().containsKey(key)
+        || (key.startsWith("net.bridge.") && ofKubespray().containsKey(key));
+  }
+
+  /// A setting that is absent must be one that comes with a module.
   private static FitnessRow setting(
       HostFacts facts, Expectations expectations, String key, String value, String wanted) {
     String found = facts.sysctls().get(key);
-    if (found == null && !key.startsWith("net.bridge.")) {
+    if (found == null && OF_MODULE.keySet().stream().noneMatch(key::startsWith)) {
       return FitnessRow.unknown(key, wanted, Next.on(expectations.host(), "sysctl " + key));
     }
     if (found != null && same(key, found, value)) {
@@ -227,11 +281,40 @@ public final class Kernel {
             Boot.file(facts, expectations.donor(), key).orElse(Mend.Sysctl.OWN_FILE)));
   }
 
-  private static boolean same(String key, String found, String wanted) {
+  /// Whether the value that the kernel shows is what was wanted of it.
+  public static boolean same(String key, String found, String wanted) {
     if (AT_LEAST.contains(key) && found.matches("\\d{1,18}") && wanted.matches("\\d{1,18}")) {
       return Long.parseLong(found) >= Long.parseLong(wanted);
     }
-    return found.equals(wanted);
+    return found.equals(wanted)
+        || (key.equals("net.ipv4.ip_local_reserved_ports")
+            ? ports(found).equals(ports(wanted))
+            : inDecimal(found).equals(inDecimal(wanted)));
+  }
+
+  /// The kernel takes numbers in three bases, and shows them in one.
+  private static List<String> inDecimal(String value) {
+    return Stream.of(value.split(" "))
+        .map(word ->
+            word.matches("0[0-7]{1,20}|0[xX]\\p{XDigit}{1,15}")
+                ? Long.decode(word).toString()
+                : word)
+        .toList();
+  }
+
+  /// The kernel sorts ranges of ports, and joins those that touch.
+  private static String ports(String ranges) {
+    BitSet ports = new BitSet();
+    for (String range : ranges.split(",", -1)) {
+      Matcher ends = PORTS.matcher(range.strip());
+      if (!ends.matches()) {
+        return ranges;
+      }
+      int low = Integer.parseInt(ends.group(1));
+      int high = ends.group(2) == null ? low : Integer.parseInt(ends.group(2));
+      ports.set(low, Math.max(low, high) + 1);
+    }
+    return ports.toString();
   }
 
   static List<FitnessRow> cgroups(HostFacts facts, Expectations expectations) {

@@ -22,7 +22,9 @@ public sealed interface Mend {
       case SwapOff(_, List<String> lines) ->
           lines.isEmpty() ? Optional.empty() : Optional.of("/etc/fstab");
       case OwnName _ -> Optional.of("/etc/hosts");
-      case InstallTools _, StopFirewall _ -> Optional.empty();
+      case Hostname _ -> Optional.of("/etc/hostname");
+      case InstallTools _, ExtraPackages _, TryPackages _, StopFirewall _, StopFapolicyd _ ->
+          Optional.empty();
     };
   }
 
@@ -41,6 +43,54 @@ public sealed interface Mend {
     @Override
     public String inWords() {
       return "install " + String.join(", ", tools) + " (" + byHand + ")";
+    }
+  }
+
+  /// Packages that the inventory asks for.
+  ///
+  /// @param manager its command, such as `apt-get`
+  /// @param byHand the command that does it
+  record ExtraPackages(String manager, List<String> packages, String byHand) implements Mend {
+    public ExtraPackages {
+      packages = List.copyOf(packages);
+    }
+
+    @Override
+    public String inWords() {
+      return "install " + String.join(", ", packages) + " (kubegraft_extra_packages)";
+    }
+  }
+
+  /// Packages without which a node still runs: those that no repository gives are named, and fail
+  /// nothing.
+  ///
+  /// @param manager its command, such as `apt-get`
+  record TryPackages(String manager, List<String> packages) implements Mend {
+    /// In what a step says that it did, the packages that it didn't get stand behind this.
+    public static final String IN_VAIN = "; not installed: ";
+
+    public TryPackages {
+      packages = List.copyOf(packages);
+    }
+
+    @Override
+    public String inWords() {
+      return "install " + String.join(", ", packages) + ", as far as its repositories have them";
+    }
+  }
+
+  /// Set now and for the next boot, with a line in /etc/hosts if nothing else gives it an address.
+  record Hostname(String found, String wanted) implements Mend {
+    @Override
+    public String inWords() {
+      return "set its hostname to " + wanted + " (from " + found + ")";
+    }
+  }
+
+  record StopFapolicyd() implements Mend {
+    @Override
+    public String inWords() {
+      return "stop and disable fapolicyd";
     }
   }
 

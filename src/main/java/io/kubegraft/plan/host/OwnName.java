@@ -1,17 +1,59 @@
 package io.kubegraft.plan.host;
 
+import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.inventory.HostSpec;
 import java.util.Optional;
 
-/// A host that doesn't know its own name, as a cloned or renamed machine. sudo looks the name up at
-/// every call: with a DNS server that doesn't answer that takes up to 20 s.
+/// Which name a host shall have, and whether it knows it.
 public final class OwnName {
   private OwnName() {}
 
-  static Optional<FitnessRow> row(HostFacts facts) {
+  /// The inventory's name, as Kubespray sets it: for a host that has no name, and for any where the
+  /// donor shows that hosts are called so here. A node keeps its name, and so does a host whose
+  /// name differs only in its domain, which Kerberos may depend on, or is made of its address, by
+  /// which a cloud provider finds the machine.
+  ///
+  /// @param state in which the host was looked at
+  public static Optional<String> wanted(HostSpec host, HostSpec donor, ClusterState state) {
+    HostFacts facts = state.facts(host.name()).orElseThrow();
+    String own = facts.hostname();
+    boolean ofCloud = facts.addresses().stream().anyMatch(ip -> own.contains(ip.replace('.', '-')));
+    boolean usual =
+        state.facts(donor.name()).filter(it -> isCalled(it.hostname(), donor)).isPresent();
+    return Optional.of(host.name())
+        .filter(OwnName::isHostname)
+        .filter(_ -> host.setup().setsHostname() && state.node(host.nodeName()).isEmpty())
+        .filter(_ -> isNone(own) || (usual && !ofCloud && !isCalled(own, host)));
+  }
+
+  /// The name that a host is to get and hasn't yet. Seen by itself, only a host without one does.
+  static Optional<String> next(HostFacts facts, Expectations expectations) {
+    return (expectations.cluster().isEmpty() && isNone(facts.hostname())
+            ? Optional.of(expectations.host()).filter(OwnName::isHostname)
+            : expectations.setup().hostname())
+        .filter(name -> !name.equals(facts.hostname()));
+  }
+
+  static boolean isNone(String hostname) {
+    return hostname.matches("localhost(\\..*)?");
+  }
+
+  private static boolean isHostname(String name) {
+    return UniqueIdentity.isNodeName(name) && !Addresses.isAddress(name) && !isNone(name);
+  }
+
+  private static boolean isCalled(String hostname, HostSpec host) {
+    return hostname.split("\\.", 2)[0].equalsIgnoreCase(host.name().split("\\.", 2)[0]);
+  }
+
+  /// A cloned or renamed machine may not know its own name. sudo looks it up at every call: with a
+  /// DNS server that doesn't answer that takes up to 20 s.
+  static Optional<FitnessRow> row(HostFacts facts, Expectations expectations) {
     return facts
         .network()
         .nameless()
+        .filter(_ -> next(facts, expectations).isEmpty())
         .map(name ->
             FitnessRow.mendable(
                 "own name",

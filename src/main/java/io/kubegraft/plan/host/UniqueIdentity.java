@@ -69,7 +69,7 @@ final class UniqueIdentity {
     String wanted = "a name that no other node has";
     String name = expectations.nodeName();
     Next set = Next.on(expectations.host(), OwnName.renaming(name));
-    if (!name.matches(NODE_NAME) || name.length() > LONGEST_NODE_NAME) {
+    if (!isNodeName(name)) {
       return FitnessRow.unfit(
           "hostname",
           "node name `" + name + "`",
@@ -80,24 +80,37 @@ final class UniqueIdentity {
     if (facts.hostname().isEmpty()) {
       return FitnessRow.unknown("hostname", wanted, Next.on(expectations.host(), "hostname"));
     }
-    Optional<Neighbour> same = named(others, name).or(() -> named(others, facts.hostname()));
+    Optional<String> next = OwnName.next(facts, expectations);
+    Optional<Neighbour> same =
+        named(others, name).or(() -> named(others, next.orElse(facts.hostname())));
     if (same.isPresent()) {
       boolean nodeName = same.get().name().equals(name);
       return FitnessRow.unfit(
           "hostname",
-          (nodeName ? "node name `" + name : "hostname `" + facts.hostname())
+          (nodeName ? "node name `" + name : "hostname `" + next.orElse(facts.hostname()))
               + "` belongs to a live node",
           wanted,
           Code.HOST_NAME,
           nodeName ? Next.edit("the inventory", "another name for " + expectations.host()) : set);
     }
+    if (next.isPresent()) {
+      return FitnessRow.mendable(
+          "hostname",
+          facts.hostname(),
+          next.get(),
+          new Mend.Hostname(facts.hostname(), next.get()));
+    }
     return FitnessRow.of(
         "hostname",
-        !facts.hostname().matches("localhost(\\..*)?"),
+        !OwnName.isNone(facts.hostname()),
         facts.hostname(),
         wanted,
         Code.HOST_NAME,
         set);
+  }
+
+  static boolean isNodeName(String name) {
+    return name.length() <= LONGEST_NODE_NAME && name.matches(NODE_NAME);
   }
 
   private static Optional<Neighbour> named(List<Neighbour> nodes, String name) {

@@ -18,8 +18,15 @@ public final class KubeletStart {
   private KubeletStart() {}
 
   /// What keeps it from that.
+  ///
+  /// @param hostname the one that it has by then
   public static Optional<LeftOut> trouble(
-      HostSpec host, HostFacts facts, HostSpec donor, NodeModel model, Identity to) {
+      HostSpec host,
+      HostFacts facts,
+      String hostname,
+      HostSpec donor,
+      NodeModel model,
+      Identity to) {
     KubeletEnv env =
         new KubeletEnv(model.kubelet().env(), model.kubelet().unit())
             .withKubeadms(model.kubelet().kubeadmFlags());
@@ -45,7 +52,7 @@ public final class KubeletStart {
     if (env.nodeName().isPresent()) {
       return Optional.empty();
     }
-    String own = facts.hostname().strip().toLowerCase(Locale.ROOT);
+    String own = hostname.strip().toLowerCase(Locale.ROOT);
     return own.equals(host.nodeName())
         ? Optional.empty()
         : Optional.of(

@@ -10,10 +10,17 @@ attempt() {
   why=$("$@" 2>&1) || say "failed $number $(say "$why" | tr '\n' ' ')"
 }
 
+# remember FILE PATTERN LINE: before the line is written, for `remove`, which puts the old one back.
+remember() {
+  old=$(sed -n "/^[[:space:]]*$2\$/p" "$1" 2>/dev/null | tail -n 1)
+  [ "$old" != "$3" ] || return 0
+  mkdir -p /var/lib/kubegraft && printf '%s\t%s\t%s\n' "$1" "$3" "$old" >>/var/lib/kubegraft/settings
+}
+
 # keep FILE PATTERN LINE: the file has the line, none that matches the pattern besides, its lines
 # sorted. Written beside and renamed, so it is never half there.
 keep() {
-  mkdir -p "${1%/*}" || return 1
+  mkdir -p "${1%/*}" && remember "$@" || return 1
   {
     say '# Written by kubegraft, line by line; other lines stay.'
     [ -f "$1" ] && sed -e "/^$2\$/d" -e '/^[[:space:]]*$/d' "$1"
@@ -33,7 +40,7 @@ put() {
   mkdir -p "${1%/*}" || return 1
   [ -e "$1" ] || : >"$1" || return 1
   if [ "$(sed -n "/^[[:space:]]*$2\$/p" "$1")" = "$3" ]; then return 0; fi
-  cp -p "$1" "$1.new" || return 1
+  remember "$@" && cp -p "$1" "$1.new" || return 1
   {
     sed "/^[[:space:]]*$2\$/d" "$1"
     # A last line without an end.
@@ -94,8 +101,6 @@ install_tools() {
     apt-get)
       # Old lists may still do; where they don't, both say why.
       out=$(
-        DEBIAN_FRONTEND=noninteractive
-        export DEBIAN_FRONTEND
         # An installation that was cut off goes on first: apt refuses everything else.
         dpkg --configure -a 2>&1
         apt-get -o DPkg::Lock::Timeout=120 -q update 2>&1
@@ -116,6 +121,43 @@ own_name() {
   say "127.0.1.1 $1" >>/etc/hosts
 }
 
+# try_packages MANAGER PACKAGE…: installs those that a repository has. A repository that doesn't
+# answer costs a minute at most, and no package is removed for another.
+try_packages() {
+  manager=$1
+  shift
+  case $manager in
+    apt-get)
+      brief='-q -o DPkg::Lock::Timeout=120 -o Acquire::Retries=0 -o Acquire::http::Timeout=10'
+      # shellcheck disable=SC2086
+      out=$(
+        dpkg --configure -a 2>&1
+        timeout 60 apt-get $brief update 2>&1
+        # One name that apt doesn't know would stop all.
+        known=$(apt-cache madison "$@" | sed 's/^ *\([^ ]*\) .*/\1/' | sort -u)
+        [ -n "$known" ] && apt-get $brief install -y --no-install-recommends --no-remove $known 2>&1
+      )
+      ;;
+    zypper) out=$(zypper --non-interactive --ignore-unknown install "$@" 2>&1) ;;
+    *)
+      out=$("$manager" install -y -q --setopt=strict=0 --setopt=timeout=10 --setopt=retries=1 \
+        --setopt='*.skip_if_unavailable=1' "$@" 2>&1)
+      ;;
+  esac && return 0
+  say "$out" | grep 'Could not get lock' | head -n 1
+  say "$out" | grep -E '^(E|W|Error):|Curl error' | head -n 1
+  return 1
+}
+
+# The file first: where the run ends in between, the next one still finds the old name.
+set_hostname() {
+  if ! hostnamectl set-hostname "$1" 2>/dev/null; then
+    say "$1" >/etc/hostname && say "$1" >/proc/sys/kernel/hostname || return 1
+  fi
+  sed 's/#.*//' /etc/hosts | tr -s '[:blank:]' '\n' | grep -qxF "$1" ||
+    timeout 3 getent hosts "$1" >/dev/null || own_name "$1"
+}
+
 selinux_permissive() {
   setenforce 0 || return 1
   config=/etc/selinux/config
@@ -124,7 +166,7 @@ selinux_permissive() {
   sed 's/^SELINUX=.*/SELINUX=permissive/' "$config" >"$config.new" && mv -f "$config.new" "$config"
 }
 
-stop_firewall() {
+stop_unit() {
   if [ "$1" = ufw ]; then ufw disable || return 1; fi
   systemctl disable --now "$1.service"
 }
@@ -147,7 +189,7 @@ swap_off() {
 main() {
   LC_ALL=C
   PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
-  export LC_ALL PATH
+  export LC_ALL PATH DEBIAN_FRONTEND=noninteractive
   umask 022
   mends
   say end

@@ -1,8 +1,9 @@
 # Looks at this host and changes nothing. POSIX sh; most of it is shell builtins, because a fork
 # costs more than all the reading. Prints lines `key value`; what can't be read is not printed.
 # Before this text stand the questions: ask_paths, ask_sysctls, ask_modules, ask_units,
-# ask_endpoints, ask_tools, ask_files, each a list of words. Everything is a function, called in the last
-# line with an empty standard input: half a script does nothing, and no command eats the rest.
+# ask_endpoints, ask_tools, ask_files, ask_packages, each a list of words; and packages.sh.
+# Everything is a function, called in the last line with an empty standard input: half a script
+# does nothing, and no command eats the rest.
 
 say() { printf '%s\n' "$*"; }
 
@@ -368,6 +369,11 @@ own_name() {
 slow() {
   for endpoint in $ask_endpoints; do reach "$endpoint" & done
   own_name 2>/dev/null &
+  if [ -n "$ask_packages" ]; then
+    # shellcheck disable=SC2086
+    installed $ask_packages &
+    if has_repository; then say "repository yes"; fi
+  fi
   if have timedatectl && [ -d /run/systemd/system ]; then
     synced=$(timeout 2 timedatectl show -p NTPSynchronized 2>/dev/null)
     [ -n "$synced" ] && say "time $synced"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.host.Mend;
@@ -16,6 +17,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +52,8 @@ class HostRepairTest {
     put("/units/none", "");
   }
 
-  private static void mend(Host host, List<Mend> mends) {
-    new HostRepair().mend(host, mends, (_, _, _) -> {});
+  private static Optional<String> mend(Host host, List<Mend> mends) {
+    return new HostRepair(ProxyVariables.NONE).mend(host, mends, (_, _, _) -> {});
   }
 
   @ParameterizedTest
@@ -370,6 +372,79 @@ class HostRepairTest {
         .hasMessageContaining("E: Unable to locate package kg-tools");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "busybox sh"})
+  void ofPackagesThatANodeCanDoWithoutThoseThatNoRepositoryHasAreNamed(String shell)
+      throws IOException {
+    assumeTrue(LocalHost.has(shell.split(" ")[0]), shell + " is not on this machine");
+    aptWith("socat");
+
+    assertThat(mend(host(shell), List.of(new Mend.TryPackages("apt-get", List.of("nil", "socat")))))
+        .contains("nil (in no repository)");
+    assertThat(read("/var/lib/dpkg/status")).contains("installed socat");
+  }
+
+  @Test
+  void aPackageThatTheInventoryAsksForMustArrive() throws IOException {
+    aptWith("socat");
+    mend(host("sh"), List.of(new Mend.ExtraPackages("apt-get", List.of("socat"), "by hand")));
+
+    assertThatThrownBy(() ->
+            mend(host("sh"), List.of(new Mend.ExtraPackages("apt-get", List.of("nil"), "by hand"))))
+        .hasMessageContainingAll(
+            "kubegraft_extra_packages", "found no package nil", "Unable to locate package nil");
+  }
+
+  @Test
+  void theInventorysProxyReachesThePackageManagerAndItsPasswordNoMessage() throws IOException {
+    String address = "http://joe:it's $ecret@127.0.0.1:1";
+    program("dnf", "echo \"$https_proxy\" >ROOT/proxy; echo \"no way to $HTTPS_PROXY\"; exit 1\n");
+    HostRepair repair = new HostRepair(new ProxyVariables(Map.of("https_proxy", address)));
+
+    assertThatThrownBy(() -> repair.mend(host("sh"), List.of(tool("dnf")), (_, _, _) -> {}))
+        .hasMessageContaining("no way to http://joe:***@127.0.0.1:1")
+        .hasMessageNotContaining("ecret");
+    assertThat(read("/proxy")).isEqualTo(address + "\n");
+  }
+
+  @Test
+  void aHostGetsItsNameForGoodAlsoWithoutHostnamectl() throws IOException {
+    put("/proc/sys/kernel/hostname", "localhost.localdomain\n");
+    put("/etc/hosts", "127.0.0.1 localhost # new.invalid\n");
+    program("hostnamectl", "exit 1\n");
+    program("getent", "exit 2\n");
+
+    mend(host("sh"), List.of(new Mend.Hostname("localhost.localdomain", "new.invalid")));
+
+    assertThat(read("/etc/hostname")).isEqualTo("new.invalid\n");
+    assertThat(lines("/etc/hosts")).endsWith("127.0.1.1 new.invalid");
+  }
+
+  @Test
+  void fapolicydIsStoppedForGood() throws IOException {
+    put("/units/fapolicyd.service", "active");
+
+    mend(host("sh"), List.of(new Mend.StopFapolicyd()));
+
+    assertThat(calls()).containsExactly("systemctl disable --now fapolicyd.service");
+  }
+
+  /// A repository with one package. As the real apt-get, it installs nothing if it lacks one.
+  private void aptWith(String name) throws IOException {
+    put("/var/lib/dpkg/status", "installed dpkg\n");
+    program("dpkg", "");
+    program("dpkg-query", "cat ROOT/var/lib/dpkg/status\n");
+    program("apt-cache", "echo '   " + name + " | 1.0 | stable/main'\n");
+    program(
+        "apt-get",
+        """
+        case $* in *install*) ;; *) exit 0 ;; esac
+        case $* in *nil*) echo 'E: Unable to locate package nil'; exit 100 ;; esac
+        echo 'installed NAME' >>ROOT/var/lib/dpkg/status
+        """
+            .replace("NAME", name));
+  }
+
   @Test
   void selinuxIsMadePermissiveNowAndAtTheNextBoot() throws IOException {
     put("/sys/fs/selinux/enforce", "1");
@@ -468,6 +543,7 @@ class HostRepairTest {
             done
             return
           fi
+          [ "$1" != is-active ] || return 3
           note systemctl "$@"
           if [ "$1" = mask ]; then
             mkdir -p ROOT/etc/systemd/system

@@ -71,7 +71,8 @@ class AdvisedChangesTest {
                 false,
                 bare.packages(),
                 Optional.of(Expectations.Donor.of("k8s-node4", Sample.facts(donor))),
-                Optional.empty()))
+                Optional.empty(),
+                bare.setup()))
         .stream()
         .filter(it -> it.check().equals(check))
         .findFirst()

@@ -529,7 +529,8 @@ class FitnessTest {
           member.etcdCertificates(),
           member.packages(),
           Optional.of(donor),
-          member.cluster());
+          member.cluster(),
+          member.setup());
     }
 
     @Test
@@ -675,7 +676,8 @@ class FitnessTest {
               false,
               Set.of("iptables"),
               Optional.empty(),
-              Optional.empty());
+              Optional.empty(),
+              WantedSetup.NONE);
 
       assertThat(row("tools", brought, it -> it.missingTools.add("iptables")).verdict().fit())
           .isTrue();
@@ -1539,7 +1541,8 @@ class FitnessTest {
         etcd || controlPlane,
         Set.of(),
         Optional.of(donor),
-        Optional.of(cluster));
+        Optional.of(cluster),
+        WantedSetup.NONE);
   }
 
   private static FitnessRow row(String check, Consumer<Sample> spoil) {

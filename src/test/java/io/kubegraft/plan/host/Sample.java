@@ -58,6 +58,8 @@ public final class Sample {
   public List<String> files = new ArrayList<>();
   public Map<String, Reach> reaches = new HashMap<>(Map.of("10.200.70.11:6443", Reach.OPEN));
   public Set<String> missingTools = new HashSet<>();
+  public Set<String> packages = new HashSet<>();
+  public boolean repository = true;
   public String libc = "glibc 2.36";
   public String iptables = "nf_tables";
   public Set<String> legacyTables = Set.of();
@@ -134,6 +136,7 @@ public final class Sample {
             kubeletCa, kubeletServer, otherCa, manifests, etcdData, cniConfigs, files, pods),
         reaches,
         missingTools,
+        new HostFacts.Packages(packages, repository),
         new HostFacts.Release(libc, iptables, legacyTables, noModules),
         new HostFacts.Kept(boot, links, swapMasked, selinuxAtBoot, resolver, kept));
   }
