@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 final class ClusterOptions {
   @Mixin private InventoryOptions inventory = new InventoryOptions();
   @Mixin private SshOptions ssh = new SshOptions();
+  @Mixin private TrialOption trial = new TrialOption();
 
   @Option(
       names = "--donor",
@@ -62,7 +63,8 @@ final class ClusterOptions {
         inventory,
         ssh,
         Optional.ofNullable(donor),
-        new Scope.Accepted(acceptEven, approveServing, Set.copyOf(acceptedDaemonSets)),
+        new Scope.Accepted(
+            acceptEven, approveServing, Set.copyOf(acceptedDaemonSets), trial.skipped()),
         ready);
   }
 }

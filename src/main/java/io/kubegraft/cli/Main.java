@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       EndpointCommand.class,
       UpgradeCommand.class,
       StatusCommand.class,
+      VerifyCommand.class,
       DiagramCommand.class,
       CheckCommand.class,
       FirstInventoryCommand.class,

@@ -67,6 +67,7 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private GrowingOptions run = new GrowingOptions();
   @Mixin private LeavingOptions leaving = new LeavingOptions();
+  @Mixin private TrialOption trial = new TrialOption();
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -77,6 +78,7 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
   private String asTyped() {
     List<String> words = new ArrayList<>(List.of("replace", Shell.word(old), Shell.word(newcomer)));
     words.addAll(leaving.words());
+    words.addAll(trial.words());
     return String.join(" ", words);
   }
 
@@ -89,7 +91,8 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
           newcomer + " is not in the inventory, or in none of its groups",
           Next.edit("the inventory", "add " + newcomer + " to the groups of " + old));
     }
-    Scope.Accepted accepted = new Scope.Accepted(leaving.acceptEven(), false, Set.of());
+    Scope.Accepted accepted =
+        new Scope.Accepted(leaving.acceptEven(), false, Set.of(), trial.skipped());
     return Session.open(inventory, ssh, accepted, List.of(old), ready);
   }
 

@@ -95,6 +95,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
 
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
+  @Mixin private TrialOption trial = new TrialOption();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private RunOptions run = new RunOptions();
   @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
@@ -142,6 +143,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
     acceptedDaemonSets.forEach(name -> words.add("--accept-daemonset " + Shell.word(name)));
     acceptedApis.forEach(name -> words.add("--accept-removed-api " + Shell.word(name)));
     words.addAll(draining.words());
+    words.addAll(trial.words());
     return String.join(" ", words);
   }
 
@@ -170,7 +172,8 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
         draining.eviction(),
         acceptPending,
         Set.copyOf(acceptedDaemonSets),
-        Set.copyOf(acceptedApis));
+        Set.copyOf(acceptedApis),
+        trial.skipped());
   }
 
   private int places() {

@@ -63,6 +63,11 @@ public record Node(
         Instant.EPOCH);
   }
 
+  /// Whether Kubernetes itself sets and removes a taint, by the node's state.
+  public static boolean isOfCondition(String taint) {
+    return taint.startsWith("node.kubernetes.io/");
+  }
+
   /// Whether kubeadm marked it as one: `master` up to 1.23, `control-plane` from 1.20 on.
   public boolean controlPlane() {
     return CONTROL_PLANE_LABELS.stream().anyMatch(labels::containsKey);

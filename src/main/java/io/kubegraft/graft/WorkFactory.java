@@ -68,11 +68,14 @@ import io.kubegraft.graft.node.UpgradeDrain;
 import io.kubegraft.graft.node.UpgradeUncordon;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.graft.trial.Probes;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
@@ -91,11 +94,14 @@ public final class WorkFactory {
   private final LiveCluster cluster;
   private final CopyRoutes routes;
   private final DonorFiles donors = new DonorFiles();
+  private final Probes probes;
   private final Set<String> down;
 
   /// @param routes how archives get from host to host
   /// @param down nodes whose API servers nobody waits for
-  public WorkFactory(Fleet fleet, LiveCluster cluster, CopyRoutes routes, Set<String> down) {
+  public WorkFactory(
+      Fleet fleet, LiveCluster cluster, CopyRoutes routes, Probes probes, Set<String> down) {
+    this.probes = probes;
     this.routes = routes;
     this.fleet = fleet;
     this.cluster = cluster;
@@ -124,7 +130,9 @@ public final class WorkFactory {
         yield new FinishHost(
             fleet.host(finish.donor()), host, finish, () -> pods.blocking(finish.nodeName()));
       }
-      case Action.VerifyNode verify -> new NodeProof(cluster.api(), host, verify);
+      case Action.VerifyNode verify ->
+          new NodeProof(
+              cluster.api(), host, verify, trial(host, verify.nodeName(), verify.trial()));
       case Action.RequestServing serving -> new ServingCertificate(cluster.api(), host, serving);
       case Action.OwnName names -> new OwnNames(host, names);
       case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
@@ -135,6 +143,10 @@ public final class WorkFactory {
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);
       case UpgradeAction upgrade -> upgradeWork(host, upgrade);
     };
+  }
+
+  private TrialGate trial(Host host, String node, NodeTrial trial) {
+    return TrialGate.of(probes, fleet, Probes.Party.of(node, host), trial);
   }
 
   private Work upgradeWork(Host host, UpgradeAction action) {
@@ -160,7 +172,9 @@ public final class WorkFactory {
       case CompanionAction.Runc runc -> new RuncUpgrade(host, runc);
       case CompanionAction.Dns dns -> new DnsUpgrade(cluster.api(), dns);
       case UpgradeAction.Check check -> new UpgradeCheck(check);
-      case UpgradeAction.Uncordon uncordon -> new UpgradeUncordon(cluster.api(), host, uncordon);
+      case UpgradeAction.Uncordon uncordon ->
+          new UpgradeUncordon(
+              cluster.api(), host, uncordon, trial(host, uncordon.nodeName(), uncordon.trial()));
     };
   }
 

@@ -354,8 +354,14 @@ public final class LiveCluster implements AutoCloseable {
   /// Every API server, and how it is. Each is asked by itself, on its own address: what the API
   /// tells of its pod lags behind. All side by side, once.
   public List<ApiServer> apiServers() {
-    try (ServerProbes probes = probes();
-        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    try (ServerProbes probes = probes()) {
+      return apiServersBy(probes);
+    }
+  }
+
+  /// The same over connections that are open.
+  public List<ApiServer> apiServersBy(ServerProbes probes) {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<ApiServer>> answers =
           allApiServers().stream()
               .map(server -> threads.submit(() -> asked(probes, server)))

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.observe.SingleServer.Exchange;
+import io.kubegraft.observe.call.ApiWords;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -60,6 +61,16 @@ public final class ProbedApi implements Probed {
     return health(SingleServer.reply(exchange, 200));
   }
 
+  /// A node's kubelet, asked through this server, as for logs and exec.
+  public Reply kubelet(String node, Duration limit) {
+    Exchange exchange =
+        server.ask(
+            "GET", "/api/v1/nodes/" + node + "/proxy/healthz", JSON, Optional.empty(), limit);
+    return exchange instanceof Exchange.Got(int status, String body) && status != 200
+        ? new Reply.Failed(field(body, "message").orElse(status + " " + ApiWords.firstLine(body)))
+        : SingleServer.reply(exchange, 200);
+  }
+
   /// Everything about it that is asked of it alone.
   public Derived.Answer answer(Duration limit) {
     return new Derived.Answer(ready(limit), version(limit), server.certificate(limit));
@@ -68,13 +79,15 @@ public final class ProbedApi implements Probed {
   private String version(Duration limit) {
     Reply reply =
         SingleServer.reply(server.ask("GET", "/version", JSON, Optional.empty(), limit), 200);
-    if (!(reply instanceof Reply.Answered(String text))) {
-      return "";
-    }
+    return reply instanceof Reply.Answered(String text) ? field(text, "gitVersion").orElse("") : "";
+  }
+
+  private static Optional<String> field(String json, String name) {
     try {
-      return new ObjectMapper().readTree(text).path("gitVersion").asText();
+      return Optional.of(new ObjectMapper().readTree(json).path(name).asText())
+          .filter(text -> !text.isEmpty());
     } catch (JsonProcessingException e) {
-      return "";
+      return Optional.empty();
     }
   }
 

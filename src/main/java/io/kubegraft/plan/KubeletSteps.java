@@ -6,6 +6,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -35,11 +36,14 @@ record KubeletSteps(
   /// next is gone on with.
   List<Step> unfinished(List<HostSpec> going, List<Pass> passes) {
     Optional<Pass> next = passes.stream().findFirst().filter(pass -> !pass.controlPlanes());
+    List<HostSpec> siblings = hosts.siblings();
     return going.stream()
         .filter(host -> hosts.isMarked(host) || hosts.has(host, UpgradeAction.DRAINED))
         .filter(host ->
             next.filter(pass -> versions.isBehind(host.nodeName(), pass.version())).isEmpty())
-        .map(host -> uncordon(host, versions.kubelet(host.nodeName()), List.of()))
+        .map(host ->
+            uncordon(
+                host, versions.kubelet(host.nodeName()), trial(siblings, List.of(host)), List.of()))
         .toList();
   }
 
@@ -54,10 +58,12 @@ record KubeletSteps(
       // What failed after the last run's node must be well before another one is touched.
       last = checked(version, waves.getFirst().getFirst(), List.of(), before);
     }
+    List<HostSpec> siblings = hosts.siblings();
     for (List<HostSpec> wave : waves) {
+      NodeTrial trial = trial(siblings, wave);
       List<Step> ends = new ArrayList<>();
       for (HostSpec host : wave) {
-        ends.add(kubelet(host, version, last));
+        ends.add(kubelet(host, version, trial, last));
         versions.kubeletReaches(host.nodeName(), version);
       }
       all.addAll(ends);
@@ -81,7 +87,17 @@ record KubeletSteps(
         .orElse(done);
   }
 
-  private Step kubelet(HostSpec host, Version version, List<Step> before) {
+  /// Beside a node that is not upgraded at the same time.
+  private NodeTrial trial(List<HostSpec> siblings, List<HostSpec> wave) {
+    return NodeTrial.of(
+        wanted.skipTrial(),
+        siblings.stream()
+            .filter(host -> !wave.contains(host))
+            .findFirst()
+            .map(host -> new NodeTrial.Sibling(host.name(), host.nodeName())));
+  }
+
+  private Step kubelet(HostSpec host, Version version, NodeTrial trial, List<Step> before) {
     String node = host.nodeName();
     boolean minor = !versions.kubelet(node).minor().equals(version.minor());
     boolean cordoned =
@@ -132,7 +148,7 @@ record KubeletSteps(
                 host.name()),
             "the API servers are at " + version + " by then",
             last);
-    return minor && !cordoned ? uncordon(host, version, List.of(restarted)) : restarted;
+    return minor && !cordoned ? uncordon(host, version, trial, List.of(restarted)) : restarted;
   }
 
   /// The first kubelet that does not know the flag is where it goes.
@@ -146,14 +162,15 @@ record KubeletSteps(
         .orElse(List.of());
   }
 
-  private Step uncordon(HostSpec host, Version version, List<Step> after) {
+  private Step uncordon(HostSpec host, Version version, NodeTrial trial, List<Step> after) {
     return steps.add(
         host.name(),
         new UpgradeAction.Uncordon(
             host.nodeName(),
             version.toString(),
             BrokenDaemonSets.everywhere(found.state()),
-            wanted.daemonSets().stream().sorted().toList()),
+            wanted.daemonSets().stream().sorted().toList(),
+            trial),
         "the next node is only touched when this one serves again",
         after);
   }

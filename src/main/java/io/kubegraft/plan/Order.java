@@ -264,6 +264,6 @@ final class Order {
     Optional.ofNullable(announced.get(graft.name())).ifPresent(all::add);
     own.servingCertificate(steps, after, scope.accepted().servingCertificates())
         .ifPresent(all::add);
-    own.verify(steps, all, scope.accepted().daemonSets());
+    own.verify(steps, all, scope.accepted());
   }
 }

@@ -211,7 +211,10 @@ public final class Replacement {
     boolean member =
         old.known(spec, state).stream().anyMatch(leaver -> leaver.member().isPresent());
     return new Scope.Accepted(
-        member || accepted.evenVoters(), accepted.servingCertificates(), accepted.daemonSets());
+        member || accepted.evenVoters(),
+        accepted.servingCertificates(),
+        accepted.daemonSets(),
+        accepted.skipTrial());
   }
 
   /// Why not both in one run: a run can't remove the control plane through which it goes, and where

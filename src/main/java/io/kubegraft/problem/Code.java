@@ -419,6 +419,20 @@ public enum Code {
           + "are scheduled on it. A DaemonSet whose pods are ready on no node is ignored. For "
           + "any other one, `--accept-daemonset NAMESPACE/NAME` allows new nodes without its "
           + "pod."),
+  TRIAL(
+      Group.STEPS,
+      "A pod on the node can't do what pods on its siblings can",
+      "Before a node takes workloads, a pod there resolves a name and reaches the API and a pod on "
+          + "another node, also with a packet of full size, and every API server reaches its "
+          + "kubelet. What fails only on this node keeps it tainted, or cordoned in an upgrade. The "
+          + "message names the way that is closed: open it, and run the same command again. "
+          + "`--skip-trial` goes on without a trial."),
+  TRIAL_REFUSED(
+      Group.STEPS,
+      "The cluster refuses the trial's pod",
+      "A webhook, a policy or a quota does not admit the pod `kubegraft-trial-…` in kube-system. It "
+          + "runs the pause image, fits Pod Security `restricted`, and has the label "
+          + "`app.kubernetes.io/name=kubegraft-trial`. Allow it, or go on with `--skip-trial`."),
   NO_DAEMONSET(
       Group.STEPS,
       "There is no DaemonSet with that name",

@@ -3,6 +3,7 @@ package io.kubegraft.session;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.graft.WorkFactory;
 import io.kubegraft.graft.copy.CopyRoutes;
+import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
@@ -107,6 +108,7 @@ public final class Change {
         .ifPresent(lock -> {
           try (lock) {
             Watching.clear(session, state);
+            session.cluster().api().trialPods().deleteAll();
           }
         });
   }
@@ -147,6 +149,7 @@ public final class Change {
         ClusterLock lock = locking.acquire(holder(folder.id()));
         // Before the folder: so it shows the run's end, too.
         browser) {
+      session.cluster().api().trialPods().deleteAll();
       Session.Planned current = asItIsNow(session, planned);
       Plan plan = current.plan();
       if (plan.steps().isEmpty()) {
@@ -218,6 +221,7 @@ public final class Change {
       Optional<Watch> watch) {
     Plan plan = planned.plan();
     Set<String> down = RequiredServers.down(plan, planned.findings().state());
+    LiveProbes probes = new LiveProbes(session.cluster(), session.forks());
     PlanExecution.Means means =
         new PlanExecution.Means(
             session.fleet(),
@@ -226,14 +230,17 @@ public final class Change {
                     session.fleet(),
                     session.cluster(),
                     CopyRoutes.of(plan.steps(), planned.findings().state(), options.copyLimit()),
+                    probes,
                     down)
                 ::workFor,
             new Lanes(() -> latency(session)),
             lock::lost,
             new Guard(new LiveVitals(session.cluster(), watch, RequiredServers.deadMembers(plan))));
-    return new PlanExecution(
-            output.format(), operated.operator(), past, run, journal, log, interruption, watch)
-        .carryOut(plan, means);
+    try (probes) {
+      return new PlanExecution(
+              output.format(), operated.operator(), past, run, journal, log, interruption, watch)
+          .carryOut(plan, means);
+    }
   }
 
   private static Duration latency(Session session) {
@@ -242,7 +249,7 @@ public final class Change {
     return Duration.ofNanos(System.nanoTime() - begin);
   }
 
-  private static String holder(String run) {
+  static String holder(String run) {
     return "%s, process %s, run %s"
         .formatted(CurrentUser.userAtMachine(), ProcessHandle.current().pid(), run);
   }

@@ -90,6 +90,15 @@ final class Interruption implements AutoCloseable {
     }
   }
 
+  /// From now on an interruption is passed on to a thread.
+  synchronized void stops(Thread thread) {
+    voice = _ -> System.err.println("\nInterrupted.");
+    reaction = thread::interrupt;
+    if (happened > 0) {
+      thread.interrupt();
+    }
+  }
+
   @Override
   public void close() {
     ended.countDown();

@@ -522,7 +522,7 @@ final class PlannerTest {
     assertThat(verify.inWords())
         .isEqualTo(
             "wait until the node is Ready; not waiting for kube-system/kube-proxy"
-                + " (--accept-daemonset)");
+                + " (--accept-daemonset); try it with a pod, and one on k8s-node4");
   }
 
   @Test

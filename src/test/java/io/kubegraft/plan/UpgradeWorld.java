@@ -291,7 +291,8 @@ final class UpgradeWorld {
                 eviction,
                 pending,
                 Set.of(),
-                acceptedApis))
+                acceptedApis,
+                false))
         .plan();
   }
 

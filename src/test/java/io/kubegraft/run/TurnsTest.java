@@ -6,6 +6,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -47,7 +48,8 @@ class TurnsTest {
           List.of(
               steps.add(
                   host,
-                  new UpgradeAction.Uncordon(host, VERSION, List.of(), List.of()),
+                  new UpgradeAction.Uncordon(
+                      host, VERSION, List.of(), List.of(), NodeTrial.SKIPPED),
                   "",
                   List.of(kubelet)));
       all.addAll(last);

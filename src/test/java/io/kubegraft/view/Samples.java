@@ -7,6 +7,7 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Identity;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.plan.step.Refusal;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -104,7 +106,9 @@ public final class Samples {
                 List.of("dedicated=batch:NoSchedule"),
                 List.of("kube-system/calico-node", "kube-system/kube-proxy"),
                 List.of(),
-                List.of()),
+                List.of(),
+                List.of(),
+                new NodeTrial(true, Optional.of(new NodeTrial.Sibling("k8s-node4", "k8s-node4")))),
             "a node that isn't Ready is not in service",
             kubelet);
     return List.of(prepare, packages, files, runtime, images, join, kubelet, verify);

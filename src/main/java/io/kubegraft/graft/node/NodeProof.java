@@ -10,6 +10,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
 import io.kubegraft.plan.role.Grafting;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Proves a newcomer: Ready, its labels and taints as wished, every DaemonSet's pod on it running
-/// and ready. Only then does the taint go that kept everything else away.
+/// and ready, and its trial passed. Only then does the taint go that kept everything else away.
 ///
 /// DaemonSets that don't tolerate our taint get their pods when it goes; they are waited for after
 /// that, so a node is called proven only with all of them.
@@ -44,16 +45,18 @@ public final class NodeProof implements Work {
   private final VerifyNode action;
   private final Registration registration;
   private final PodTrouble troubles;
+  private final TrialGate trial;
   private final Duration limit;
   private List<PodTrouble.Cause> causes = List.of();
   private long causesSeen = System.nanoTime() - CAUSES_EVERY - 1;
 
-  public NodeProof(KubeApi api, Host newcomer, VerifyNode action) {
-    this(api, newcomer, action, LIMIT);
+  public NodeProof(KubeApi api, Host newcomer, VerifyNode action, TrialGate trial) {
+    this(api, newcomer, action, trial, LIMIT);
   }
 
   /// @param limit how long it is waited for, each time
-  NodeProof(KubeApi api, Host newcomer, VerifyNode action, Duration limit) {
+  NodeProof(KubeApi api, Host newcomer, VerifyNode action, TrialGate trial, Duration limit) {
+    this.trial = trial;
     this.limit = limit;
     this.troubles = new PodTrouble(api);
     this.api = api;
@@ -76,9 +79,10 @@ public final class NodeProof implements Work {
     List<String> whileGrafting = new ArrayList<>(action.taints());
     whileGrafting.add(Grafting.TAINT);
     await(limit, progress, whileGrafting);
+    String tried = trial.pass("keeps the taint " + Grafting.KEY, progress);
     api.nodes().untaint(action.nodeName(), Grafting.KEY);
     await(limit, progress, action.taints());
-    return "Ready" + action.sparing();
+    return "Ready" + action.sparing() + tried;
   }
 
   @Override
@@ -133,6 +137,15 @@ public final class NodeProof implements Work {
       }
     }
 
+    record OfTaint(String taint) implements Lack {
+      @Override
+      public String inWords() {
+        return "taint "
+            + taint
+            + " keeps workloads away; neither the inventory nor the donor has it";
+      }
+    }
+
     record OfPod(PodTrouble.Cause cause) implements Lack {
       @Override
       public String inWords() {
@@ -145,6 +158,12 @@ public final class NodeProof implements Work {
     Next node = Next.kubectl("describe node " + action.nodeName());
     return switch (lack) {
       case Lack.OfNode _ -> node.thenApply();
+      case Lack.OfTaint(String taint) ->
+          Next.words(
+                  "see why the program that removes this taint has not done so (a cloud controller"
+                      + " manager, a storage driver); if it is to stay, add it to the host's node_taints")
+              .then(node)
+              .thenApply();
       case Lack.NotReady(_, List<PodTrouble.Cause> causes) ->
           Next.all(causes.stream().map(troubles::next))
               .then(node)
@@ -202,7 +221,26 @@ public final class NodeProof implements Work {
     if (unusable.isPresent()) {
       return unusable.map(taint -> new Lack.OfNode("taint " + taint + " is still there"));
     }
-    return notReady(node, taints).findFirst().map(Lack.OfPod::new);
+    return notReady(node, taints)
+        .findFirst()
+        .<Lack>map(Lack.OfPod::new)
+        .or(() ->
+            node.taints().stream().filter(this::isStrange).findFirst().map(Lack.OfTaint::new));
+  }
+
+  /// Neither the inventory nor the donor has it: a cloud provider or a storage driver has not
+  /// finished with the node, and no workload would come.
+  private boolean isStrange(String taint) {
+    return taint.matches(".*:(NoSchedule|NoExecute)")
+        && !Node.isOfCondition(taint)
+        && !taint.startsWith("node-role.kubernetes.io/")
+        && Stream.of(List.of(Grafting.TAINT), action.taints(), action.donorTaints())
+            .flatMap(List::stream)
+            .noneMatch(known -> key(known).equals(key(taint)));
+  }
+
+  private static String key(String taint) {
+    return taint.split("[=:]", 2)[0];
   }
 
   /// Why pods don't run on a node that isn't Ready. Looked at now and then: it takes lists of all

@@ -3,6 +3,7 @@ package io.kubegraft.graft.node;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.Action.VerifyNode;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -20,8 +21,10 @@ public final class UpgradeUncordon implements Work {
   private final Host host;
   private final DrainedWorkloads workloads;
   private final Uncordon action;
+  private final TrialGate trial;
 
-  public UpgradeUncordon(KubeApi api, Host host, Uncordon action) {
+  public UpgradeUncordon(KubeApi api, Host host, Uncordon action, TrialGate trial) {
+    this.trial = trial;
     this.api = api;
     this.host = host;
     this.workloads = new DrainedWorkloads(api, action.nodeName());
@@ -40,15 +43,29 @@ public final class UpgradeUncordon implements Work {
 
   @Override
   public String act(Progress progress) {
-    List<String> taints = api.nodes().named(action.nodeName()).map(Node::taints).orElse(List.of());
+    // Those of its state, such as not-ready, go while it is waited for.
+    List<String> taints =
+        api.nodes().named(action.nodeName()).map(Node::taints).orElse(List.of()).stream()
+            .filter(taint -> !Node.isOfCondition(taint))
+            .toList();
     new NodeProof(
             api,
             host,
             new VerifyNode(
-                action.nodeName(), Map.of(), taints, List.of(), action.broken(), action.accepted()))
+                action.nodeName(),
+                Map.of(),
+                taints,
+                List.of(),
+                action.broken(),
+                action.accepted(),
+                List.of(),
+                action.trial()),
+            trial)
         .verify(progress);
+    // A run that was cut off while it waited for the workloads has uncordoned it already.
+    String tried = workloads.isCordonedByUs() ? trial.pass("stays cordoned", progress) : "";
     workloads.endTurn(progress);
-    return "Ready";
+    return "Ready" + tried;
   }
 
   @Override

@@ -286,6 +286,10 @@ public final class KubeApi implements AutoCloseable {
     return new Pods(client, once, writes, patches);
   }
 
+  public TrialPods trialPods() {
+    return new TrialPods(client, once, writes);
+  }
+
   public Webhooks webhooks() {
     return new Webhooks(client);
   }

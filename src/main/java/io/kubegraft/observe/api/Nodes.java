@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /// The nodes of the cluster.
 public final class Nodes {
+  private static final int KUBELET_PORT = 10250;
+
   private final KubernetesClient client;
   private final KubernetesClient once;
   private final Writes writes;
@@ -39,6 +41,15 @@ public final class Nodes {
 
   public Optional<Node> named(String name) {
     return Optional.ofNullable(client.nodes().withName(name).get()).map(FromApi::node);
+  }
+
+  /// Where API servers look for its kubelet.
+  public int kubeletPort(String name) {
+    return Optional.ofNullable(client.nodes().withName(name).get())
+        .map(node -> node.getStatus().getDaemonEndpoints())
+        .map(endpoints -> endpoints.getKubeletEndpoint())
+        .map(endpoint -> endpoint.getPort())
+        .orElse(KUBELET_PORT);
   }
 
   /// Sets labels on a node, leaving its others.

@@ -100,7 +100,8 @@ final class OccupancyReader {
       return new Seen(
           node,
           Resources.NONE,
-          Optional.of(new Leaving(PodReader.pod(pod), budgets.covering(pod))));
+          Optional.of(new Leaving(PodReader.pod(pod), budgets.covering(pod)))
+              .filter(_ -> !TrialPods.isOne(pod)));
     }
     return new Seen(
         node,

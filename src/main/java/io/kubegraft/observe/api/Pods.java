@@ -50,6 +50,7 @@ public final class Pods {
         .list()
         .getItems()
         .stream()
+        .filter(pod -> !TrialPods.isOne(pod))
         .map(PodReader::pod)
         .toList();
   }

@@ -15,8 +15,10 @@ import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.ProxyFiles;
+import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.MadeFile;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -288,8 +290,8 @@ public final class NodeSteps {
     return notes;
   }
 
-  /// @param accepted DaemonSets whose pods it may go without, as the operator said
-  public Step verify(StepList steps, Collection<Step> after, Set<String> accepted) {
+  public Step verify(StepList steps, Collection<Step> after, Scope.Accepted by) {
+    Set<String> accepted = by.daemonSets();
     List<String> broken = BrokenDaemonSets.everywhere(state);
     List<String> names = daemonSets.stream().map(DaemonSet::fullName).toList();
     return steps.add(
@@ -304,8 +306,15 @@ public final class NodeSteps {
             names.stream().filter(broken::contains).toList(),
             names.stream()
                 .filter(name -> !broken.contains(name) && accepted.contains(name))
-                .toList()),
-        "the node is complete only when its DaemonSet pods run",
+                .toList(),
+            state.node(donor.nodeName()).map(Node::taints).orElse(List.of()).stream()
+                .filter(taint -> !Node.isOfCondition(taint))
+                .toList(),
+            NodeTrial.of(
+                by.skipTrial(),
+                Optional.of(new NodeTrial.Sibling(donor.name(), donor.nodeName())))),
+        "the node is complete only when its DaemonSet pods run"
+            + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its siblings do"),
         after);
   }
 

@@ -15,8 +15,14 @@ public record Scope(Optional<Set<String>> limit, Optional<String> donor, Accepte
   ///   if they are in order (`--approve-serving-csr`)
   /// @param daemonSets `namespace/name` of those whose pods newcomers may go without
   ///   (`--accept-daemonset`)
-  public record Accepted(boolean evenVoters, boolean servingCertificates, Set<String> daemonSets) {
+  /// @param skipTrial whether newcomers go into service untried (`--skip-trial`)
+  public record Accepted(
+      boolean evenVoters, boolean servingCertificates, Set<String> daemonSets, boolean skipTrial) {
     public static final Accepted NOTHING = new Accepted(false, false, Set.of());
+
+    public Accepted(boolean evenVoters, boolean servingCertificates, Set<String> daemonSets) {
+      this(evenVoters, servingCertificates, daemonSets, false);
+    }
 
     public Accepted {
       daemonSets = Set.copyOf(daemonSets);

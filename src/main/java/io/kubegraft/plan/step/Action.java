@@ -475,15 +475,19 @@ public sealed interface Action
   ///
   /// @param broken DaemonSets whose pod is ready on no node: the newcomer is not held to them
   /// @param accepted DaemonSets whose pods it may go without, as the operator said
+  /// @param donorTaints may stay on the node, too; any other that keeps pods away must go
   record VerifyNode(
       String nodeName,
       Map<String, String> labels,
       List<String> taints,
       List<String> daemonSets,
       List<String> broken,
-      List<String> accepted)
+      List<String> accepted,
+      List<String> donorTaints,
+      NodeTrial trial)
       implements Action {
     public VerifyNode {
+      donorTaints = List.copyOf(donorTaints);
       accepted = List.copyOf(accepted);
       broken = List.copyOf(broken);
       labels = Map.copyOf(labels);
@@ -502,7 +506,8 @@ public sealed interface Action
           + (daemonSets.isEmpty()
               ? ""
               : " and the pods of " + String.join(", ", daemonSets) + " run on it")
-          + sparing();
+          + sparing()
+          + trial.inWords();
     }
 
     /// What it is not held to, and why, as the end of a sentence.

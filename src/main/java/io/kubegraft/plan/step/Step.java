@@ -10,6 +10,10 @@ import java.util.List;
 /// @param why the reason that it is in the plan
 public record Step(
     String id, String host, List<String> after, Disruption disrupts, String why, Action action) {
+  /// In what a step says when it is done: the operator should read what follows, also of a step
+  /// that is one of many.
+  public static final String NOTE = " Note: ";
+
   public Step {
     after = List.copyOf(after);
   }

@@ -246,7 +246,8 @@ public sealed interface UpgradeAction extends Action
   ///
   /// @param broken DaemonSets whose pod is ready on no node
   /// @param accepted those that the operator does not wait for
-  record Uncordon(String nodeName, String version, List<String> broken, List<String> accepted)
+  record Uncordon(
+      String nodeName, String version, List<String> broken, List<String> accepted, NodeTrial trial)
       implements UpgradeAction {
     public Uncordon {
       broken = List.copyOf(broken);
@@ -265,8 +266,9 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return "uncordon the node when it and its DaemonSets' pods are Ready; wait until the"
-          + " evicted workloads are as ready as before";
+      return "wait until the node and its DaemonSets' pods are Ready"
+          + trial.inWords()
+          + "; uncordon it; wait until the evicted workloads are as ready as before";
     }
   }
 

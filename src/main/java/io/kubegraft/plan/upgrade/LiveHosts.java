@@ -72,6 +72,14 @@ public final class LiveHosts {
     return List.copyOf(byNode.values());
   }
 
+  /// What nodes can be compared with in their trials, workers first.
+  public List<HostSpec> siblings() {
+    return all().stream()
+        .filter(host -> isReached(host) && !isMarked(host))
+        .sorted(Comparator.comparing(this::isControlPlane).thenComparing(HostSpec::name))
+        .toList();
+  }
+
   /// Control planes first; of these the coordinator last.
   public List<HostSpec> inTurn(Collection<HostSpec> hosts) {
     return hosts.stream()

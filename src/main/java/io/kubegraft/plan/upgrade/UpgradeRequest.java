@@ -16,6 +16,7 @@ import java.util.Set;
 ///   (`--accept-daemonset`)
 /// @param removedApis `group/version` of those that may go although they were used
 ///   (`--accept-removed-api`)
+/// @param skipTrial whether nodes are uncordoned untried (`--skip-trial`)
 public record UpgradeRequest(
     WantedVersion to,
     String folder,
@@ -26,7 +27,8 @@ public record UpgradeRequest(
     Eviction eviction,
     boolean pending,
     Set<String> daemonSets,
-    Set<String> removedApis) {
+    Set<String> removedApis,
+    boolean skipTrial) {
   public UpgradeRequest {
     limit = limit.map(Set::copyOf);
     daemonSets = Set.copyOf(daemonSets);
@@ -45,7 +47,8 @@ public record UpgradeRequest(
         eviction,
         pending,
         daemonSets,
-        removedApis);
+        removedApis,
+        skipTrial);
   }
 
   public boolean covers(String host) {

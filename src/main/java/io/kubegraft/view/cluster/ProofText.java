@@ -3,6 +3,7 @@ package io.kubegraft.view.cluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.run.Event;
@@ -77,6 +78,7 @@ public final class ProofText {
     if (!few) {
       page.gap();
       times(proof);
+      notes(proof);
     }
     failures(proof);
     page.gap();
@@ -95,6 +97,25 @@ public final class ProofText {
       page.next("", proof.next());
     }
     return page.text();
+  }
+
+  /// Of steps that are not shown one by one.
+  private void notes(Proof proof) {
+    HostGroup.of(
+            proof.steps().stream()
+                .filter(entry -> !notGood(entry) && entry.text().contains(Step.NOTE))
+                .toList(),
+            entry -> entry.step().host(),
+            entry -> entry.text().replaceAll("\\([0-9a-f.:]+\\)", ""))
+        .forEach(group -> {
+          String text = group.first().text();
+          page.gap();
+          page.problem(
+              look.yellow("!"),
+              group.inWords()
+                  + ": "
+                  + text.substring(text.indexOf(Step.NOTE) + Step.NOTE.length()));
+        });
   }
 
   /// What failed, whole and once, with what to do about it.

@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.Action.VerifyNode;
+import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +34,7 @@ class NodeProofTest extends AgainstFakeApi {
 
   @TempDir private Path folder;
   private RootedHost newcomer;
+  private TrialGate trial = (_, _) -> "";
   private final List<String> said = new ArrayList<>();
 
   @BeforeEach
@@ -50,6 +58,40 @@ class NodeProofTest extends AgainstFakeApi {
     running();
 
     assertThat(proof(List.of()).act(this::tell)).isEqualTo("Ready");
+  }
+
+  @Test
+  void aNodeThatFailsItsTrialKeepsTheTaint() {
+    running();
+    tainted(Grafting.KEY);
+    trial =
+        (stays, _) -> {
+          throw new StepException(Code.TRIAL, stays, Next.none());
+        };
+
+    assertThat(failure()).hasMessage("keeps the taint kubegraft.io/grafting");
+    assertThat(api.nodes().named("node6").orElseThrow().taints()).containsExactly(Grafting.TAINT);
+  }
+
+  @Test
+  void aTaintThatNeitherInventoryNorDonorHasIsWaitedFor() {
+    running();
+    tainted(Grafting.KEY, "node.cloudprovider.kubernetes.io/uninitialized");
+
+    assertThat(failure()).hasMessageContaining("uninitialized:NoSchedule keeps workloads away");
+    assertThat(api.nodes().named("node6").orElseThrow().taints()).contains(Grafting.TAINT);
+
+    tainted(Grafting.KEY, "site", "node.kubernetes.io/unschedulable");
+    assertThat(proof(List.of()).act(this::tell)).isEqualTo("Ready");
+  }
+
+  private static void tainted(String... keys) {
+    ObjectNode node = fake.get("/api/v1/nodes/node6").deepCopy();
+    ArrayNode taints = node.withObject("/spec").putArray("taints");
+    for (String key : keys) {
+      taints.addObject().put("key", key).put("effect", "NoSchedule");
+    }
+    fake.put("/api/v1/nodes/node6", node.toString());
   }
 
   private void running() {
@@ -179,7 +221,16 @@ class NodeProofTest extends AgainstFakeApi {
     return new NodeProof(
         api,
         newcomer,
-        new VerifyNode("node6", Map.of(), List.of(), List.of(), List.of(), accepted),
+        new VerifyNode(
+            "node6",
+            Map.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            accepted,
+            List.of("site=a:NoSchedule"),
+            NodeTrial.SKIPPED),
+        trial,
         Duration.ofMillis(400));
   }
 

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,11 +52,28 @@ class UpgradeCordonTest extends AgainstFakeApi {
     return new UpgradeCordon(api, new UpgradeAction.Cordon("node4", "v1.36.3"));
   }
 
+  @Test
+  void aNodeThatFailsItsTrialStaysCordoned() {
+    new UpgradeCordon(api, new UpgradeAction.Cordon("node4", "v1.36.3")).act((_, _, _) -> {});
+    UpgradeUncordon step =
+        uncordon((stays, _) -> {
+          throw new StepException(Code.TRIAL, stays, Next.none());
+        });
+
+    assertThatThrownBy(() -> step.act((_, _, _) -> {})).hasMessage("stays cordoned");
+    assertThat(api.nodes().named("node4").orElseThrow().unschedulable()).isTrue();
+  }
+
   private UpgradeUncordon uncordon() {
+    return uncordon((_, _) -> "");
+  }
+
+  private UpgradeUncordon uncordon(TrialGate trial) {
     return new UpgradeUncordon(
         api,
         new RootedHost("k8s-node4", folder),
-        new UpgradeAction.Uncordon("node4", "v1.36.3", List.of(), List.of()));
+        new UpgradeAction.Uncordon("node4", "v1.36.3", List.of(), List.of(), NodeTrial.SKIPPED),
+        trial);
   }
 
   private static Node live() {

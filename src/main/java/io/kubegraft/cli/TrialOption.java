@@ -1,0 +1,21 @@
+package io.kubegraft.cli;
+
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/// For every command that puts nodes into service.
+final class TrialOption {
+  @Option(
+      names = "--skip-trial",
+      description = "Put nodes into service without trying them with a pod.")
+  private boolean skipped;
+
+  boolean skipped() {
+    return skipped;
+  }
+
+  /// As it was typed.
+  List<String> words() {
+    return skipped ? List.of("--skip-trial") : List.of();
+  }
+}

@@ -1,0 +1,83 @@
+package io.kubegraft.graft.trial;
+
+import io.kubegraft.observe.host.Script;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Sends packets from a pod's network, with the functions of `packets.sh`.
+///
+/// @param uid of the pod
+record PodPackets(Host host, String uid) {
+  static final String OK = "ok";
+
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final String ENTER = Script.beside(PodPackets.class, "enter.sh");
+  private static final String PACKETS = Script.beside(PodPackets.class, "packets.sh");
+
+  static PodPackets of(Probes.Pod pod) {
+    return new PodPackets(pod.party().host().orElseThrow(), pod.uid());
+  }
+
+  /// The image of the pods' sandboxes on a host.
+  static String pauseImage(Host host) {
+    return host.must(Script.beside(PodPackets.class, "image.sh"), LIMIT).strip();
+  }
+
+  /// Each call is a function and its arguments; all run side by side.
+  ///
+  /// @return what came of them, by key
+  Map<String, String> run(List<List<String>> calls) {
+    StringBuilder script = new StringBuilder(PACKETS);
+    calls.forEach(call -> script.append(Shell.words(call)).append(" &\n"));
+    script.append("wait\n");
+    Map<String, String> said = new HashMap<>();
+    host.must(
+            given(ENTER, "uid=" + Shell.quote(uid) + " script=" + Shell.quote(script.toString())),
+            LIMIT)
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .filter(fields -> fields.length == 2)
+        .forEach(fields -> said.put(fields[0], fields[1]));
+    return said;
+  }
+
+  /// The number that one function prints under its own name.
+  long number(String... call) {
+    String said = run(List.of(List.of(call))).getOrDefault(call[0], "");
+    return said.matches("\\d{1,18}") ? Long.parseLong(said) : 0;
+  }
+
+  /// What carries this host's packets to a pod on another node, as `overlay.sh` says it.
+  String overlay(String address) {
+    String script = Script.beside(PodPackets.class, "overlay.sh");
+    return host.must(given(script, "address=" + Shell.quote(address)), LIMIT).strip();
+  }
+
+  /// The first line stays the first: messages call a script by it.
+  private static String given(String script, String variables) {
+    int second = script.indexOf('\n') + 1;
+    return script.substring(0, second) + variables + "\n" + script.substring(second);
+  }
+
+  /// A DNS query for a name's address (RFC 1035, 4.1), as `printf` takes it.
+  static String query(String name, boolean ipv6) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.writeBytes(new byte[] {'k', 'g', 1, 0, 0, 1, 0, 0, 0, 0, 0, 0});
+    for (String label : name.split("\\.")) {
+      bytes.write(label.length());
+      bytes.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
+    }
+    bytes.writeBytes(new byte[] {0, 0, (byte) (ipv6 ? 28 : 1), 0, 1});
+    StringBuilder escaped = new StringBuilder();
+    for (byte each : bytes.toByteArray()) {
+      escaped.append("\\%03o".formatted(each & 0xff));
+    }
+    return escaped.toString();
+  }
+}

@@ -1,0 +1,172 @@
+package io.kubegraft.plan.trial;
+
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.trial.Attempt.Kind;
+import io.kubegraft.problem.Next;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Whose fault each failure of a trial is.
+///
+/// A failure is a node's fault if the same works with another node in its place, and fails with no
+/// sibling there. What fails on a sibling as well is the cluster's way, such as a NetworkPolicy,
+/// and only a note. Where a sibling exists and could not be compared, it is a fault: unknown is not
+/// healthy.
+///
+/// @param faults of the nodes on trial, by node and kind
+/// @param notes failures that are the fault of none of them, by kind
+public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding> notes) {
+  public Verdict {
+    attempts = List.copyOf(attempts);
+    faults = List.copyOf(faults);
+    notes = List.copyOf(notes);
+  }
+
+  /// Failures of one kind.
+  ///
+  /// @param node whose fault they are; empty for a note
+  /// @param why what happened to the first of them
+  public record Finding(String node, List<Attempt> failures, String why) {
+    public Finding {
+      failures = List.copyOf(failures);
+    }
+
+    public Attempt first() {
+      return failures.getFirst();
+    }
+
+    public Finding because(String more) {
+      return new Finding(node, failures, more);
+    }
+
+    public String inWords() {
+      List<String> more =
+          failures.stream()
+              .map(each -> node.isEmpty() ? each.from() : each.other(node))
+              .distinct()
+              .skip(1)
+              .toList();
+      return first().kind().failed()
+          + ": "
+          + why
+          + (more.isEmpty()
+              ? ""
+              : "; the same " + (node.isEmpty() ? "on " : "with ") + Many.names(more));
+    }
+  }
+
+  /// @param tried the nodes on trial; all others in the attempts are siblings
+  /// @param alone whether there is no other node to compare with
+  public static Verdict of(List<Attempt> attempts, Set<String> tried, boolean alone) {
+    Map<String, List<Attempt>> faults = new LinkedHashMap<>();
+    List<Attempt> notes = new ArrayList<>();
+    attempts.stream()
+        .filter(attempt -> !attempt.works())
+        .sorted(Comparator.comparing(Attempt::kind))
+        .forEach(failure -> {
+          List<String> guilty = atFault(failure, attempts, tried, alone);
+          guilty.forEach(node -> faults.computeIfAbsent(node, _ -> new ArrayList<>()).add(failure));
+          if (guilty.isEmpty()) {
+            notes.add(failure);
+          }
+        });
+    return new Verdict(
+        attempts,
+        faults.entrySet().stream().flatMap(of -> byKind(of.getKey(), of.getValue())).toList(),
+        byKind("", notes).toList());
+  }
+
+  private static Stream<Finding> byKind(String node, Collection<Attempt> failures) {
+    return failures.stream()
+        .collect(Collectors.groupingBy(Attempt::kind, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(same -> new Finding(node, same, same.getFirst().failure().orElseThrow()));
+  }
+
+  private static List<String> atFault(
+      Attempt failure, List<Attempt> all, Set<String> tried, boolean alone) {
+    List<String> ends =
+        Stream.of(failure.from(), failure.to()).distinct().filter(tried::contains).toList();
+    if (failure.kind() == Kind.ASK) {
+      return ends;
+    }
+    // A request that waits for its approval was named when the node joined.
+    if (failure.kind() == Kind.SERVING) {
+      return List.of();
+    }
+    if (ends.stream().allMatch(node -> inPlaceOf(node, failure, all).isEmpty())) {
+      return alone ? List.of() : withoutComparison(failure, ends, all);
+    }
+    return ends.stream()
+        .filter(node -> {
+          String end = failure.other(node);
+          List<Attempt> others = inPlaceOf(node, failure, all);
+          return others.stream().anyMatch(Attempt::works)
+              && others.stream().allMatch(it -> it.works() || tried.contains(it.other(end)));
+        })
+        .toList();
+  }
+
+  /// The other end may be a sibling that others reach, or that reaches others.
+  private static List<String> withoutComparison(
+      Attempt failure, List<String> ends, List<Attempt> all) {
+    boolean ofOtherEnd =
+        Stream.of(failure.from(), failure.to())
+            .filter(node -> !node.isEmpty() && !ends.contains(node))
+            .flatMap(node -> inPlaceOf(node, failure, all).stream())
+            .anyMatch(Attempt::works);
+    return ofOtherEnd ? List.of() : ends;
+  }
+
+  /// The same attempt with another node in the place of this one.
+  private static List<Attempt> inPlaceOf(String node, Attempt failure, List<Attempt> all) {
+    boolean sender = failure.from().equals(node);
+    List<Attempt> same = withEnd(failure, node, sender, all);
+    // A pod on a host that is not opened only answers.
+    return same.isEmpty() && failure.kind().isBetweenPods()
+        ? withEnd(failure, node, !sender, all)
+        : same;
+  }
+
+  private static List<Attempt> withEnd(
+      Attempt failure, String node, boolean sender, List<Attempt> all) {
+    String end = failure.other(node);
+    return all.stream()
+        .filter(it -> it.kind() == failure.kind())
+        .filter(it -> (sender ? it.to() : it.from()).equals(end))
+        .filter(it -> !(sender ? it.from() : it.to()).equals(node))
+        .toList();
+  }
+
+  /// What to do about faults.
+  public static Next next(List<Finding> faults) {
+    return Next.all(faults.stream().map(fault -> Next.words(fault.first().kind().advice())));
+  }
+
+  public Verdict with(List<Finding> otherFaults) {
+    return new Verdict(attempts, otherFaults, notes);
+  }
+
+  /// Of several trials.
+  public static Verdict all(List<Verdict> many) {
+    return new Verdict(
+        many.stream().flatMap(it -> it.attempts.stream()).toList(),
+        many.stream().flatMap(it -> it.faults.stream()).toList(),
+        byKind(
+                "",
+                many.stream()
+                    .flatMap(it -> it.notes.stream())
+                    .flatMap(note -> note.failures().stream())
+                    .distinct()
+                    .toList())
+            .toList());
+  }
+}

@@ -1,0 +1,24 @@
+# send packets from the trial's pod
+# shellcheck shell=sh disable=SC2154
+# Given: uid (of the pod), script (for bash). The script runs in the pod's network namespace, with the host's programs:
+# the pause image has none.
+for program in bash nsenter timeout ip; do
+  command -v "$program" >/dev/null || {
+    echo "the host has no $program" >&2
+    exit 1
+  }
+done
+# The kubelet names a pod's cgroup by its UID; systemd's driver writes _ for -.
+own=$(readlink /proc/self/ns/net)
+pid=$(grep -ls "pod$(echo "$uid" | tr - .)" /proc/[0-9]*/cgroup | cut -d/ -f3 | while read -r each; do
+  if [ "$(readlink "/proc/$each/ns/net")" != "$own" ] && [ -r "/proc/$each/root/etc/resolv.conf" ]; then
+    echo "$each"
+    break
+  fi
+done)
+[ -n "$pid" ] || {
+  echo "the trial's pod has no process with a network of its own" >&2
+  exit 1
+}
+resolver=$(awk '$1 == "nameserver" {print $2; exit}' "/proc/$pid/root/etc/resolv.conf")
+exec nsenter -t "$pid" -n bash -c "$script" trial "$resolver"
