@@ -19,6 +19,18 @@ final class LeavingOptions {
   private boolean acceptEven;
 
   @Option(
+      names = "--accept-volume-loss",
+      description =
+          "Continue although no other node has some PersistentVolumes. Their data is not deleted.")
+  private boolean acceptVolumeLoss;
+
+  @Option(
+      names = "--accept-references",
+      description =
+          "Continue although workloads, or the cluster's endpoint, name a host that is removed.")
+  private boolean acceptReferences;
+
+  @Option(
       names = "--offline",
       description =
           "The hosts are dead: don't contact them, only remove them from the cluster and"
@@ -30,6 +42,12 @@ final class LeavingOptions {
     List<String> words = new ArrayList<>(draining.words());
     if (acceptEven) {
       words.add("--accept-even");
+    }
+    if (acceptVolumeLoss) {
+      words.add("--accept-volume-loss");
+    }
+    if (acceptReferences) {
+      words.add("--accept-references");
     }
     if (offline) {
       words.add("--offline");
@@ -47,7 +65,7 @@ final class LeavingOptions {
         hosts,
         part,
         draining.eviction(),
-        new RemovalRequest.Accepted(pending, acceptEven),
+        new RemovalRequest.Accepted(pending, acceptEven, acceptVolumeLoss, acceptReferences),
         offline);
   }
 

@@ -1,5 +1,6 @@
 package io.kubegraft.cluster;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,8 @@ public record DaemonSet(
     Set<String> images,
     Set<String> hostPaths,
     int ready) {
+  /// The one field that `matchFields` knows.
+  private static final String NAME = "metadata.name";
 
   public DaemonSet {
     nodeSelector = Map.copyOf(nodeSelector);
@@ -32,6 +35,13 @@ public record DaemonSet(
   public record Term(List<Expression> expressions) {
     public Term {
       expressions = List.copyOf(expressions);
+    }
+
+    public boolean matches(Node node) {
+      return !expressions.isEmpty()
+          && expressions.stream()
+              .allMatch(it ->
+                  holds(it, it.key().equals(NAME) ? Map.of(NAME, node.name()) : node.labels()));
     }
   }
 
@@ -62,6 +72,13 @@ public record DaemonSet(
                         && term.expressions().stream()
                             .allMatch(expression -> holds(expression, labels))))
         && taints.stream().map(Taint::parse).allMatch(this::tolerates);
+  }
+
+  /// The same for a node that is there: it may be wanted by its name.
+  public boolean wants(Node node) {
+    Map<String, String> labels = new HashMap<>(node.labels());
+    labels.put(NAME, node.name());
+    return wants(labels, node.taints());
   }
 
   private static boolean holds(Expression expression, Map<String, String> labels) {

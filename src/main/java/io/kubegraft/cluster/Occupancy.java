@@ -9,12 +9,23 @@ import java.util.Map;
 /// @param pods the pods of nodes that are to leave
 /// @param room by node name, what a node can give to these pods: all others have theirs already
 /// @param budgets the PodDisruptionBudgets that cover one of them
-public record Occupancy(List<PodInfo> pods, Map<String, Resources> room, List<Budget> budgets) {
+/// @param dependents what else may depend on the hosts that leave for good
+public record Occupancy(
+    List<PodInfo> pods, Map<String, Resources> room, List<Budget> budgets, Dependents dependents) {
   public Occupancy {
     // In order, so that those of one node are found without a look at all others.
     pods = pods.stream().sorted(Comparator.comparing(PodInfo::node)).toList();
     room = Map.copyOf(room);
     budgets = List.copyOf(budgets);
+  }
+
+  /// For nodes that come back.
+  public Occupancy(List<PodInfo> pods, Map<String, Resources> room, List<Budget> budgets) {
+    this(pods, room, budgets, Dependents.NONE);
+  }
+
+  public Occupancy with(Dependents found) {
+    return new Occupancy(pods, room, budgets, found);
   }
 
   /// A PodDisruptionBudget.

@@ -6,17 +6,22 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.BalancerHook;
+import io.kubegraft.plan.controlplane.EndpointAddress;
 import io.kubegraft.plan.controlplane.LeavingServers;
 import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.EtcdSoundness;
+import io.kubegraft.plan.etcd.KubesprayNames;
 import io.kubegraft.plan.etcd.LeavingMembers;
 import io.kubegraft.plan.etcd.LeavingPath;
 import io.kubegraft.plan.etcd.VoterCount;
 import io.kubegraft.plan.node.LeavingNodes;
+import io.kubegraft.plan.node.NamingWorkloads;
 import io.kubegraft.plan.node.RemovalCheck;
+import io.kubegraft.plan.node.TiedVolumes;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;
@@ -42,6 +47,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// From who is to leave and what is, to what shall happen. Pure, like {@link Planner}.
 ///
@@ -55,6 +61,7 @@ import java.util.stream.Collectors;
 public final class Removal {
   private final ClusterSpec spec;
   private final ClusterState state;
+  private final Occupancy occupancy;
   private final HostReferences references;
   private final RemovalRequest leavers;
   private final LeavingNodes nodes;
@@ -68,6 +75,7 @@ public final class Removal {
       RemovalRequest leavers) {
     this.spec = spec;
     this.state = state;
+    this.occupancy = occupancy;
     this.references = references;
     this.leavers = leavers;
     this.nodes = new LeavingNodes(state, occupancy, leavers);
@@ -109,11 +117,32 @@ public final class Removal {
     servers
         .obstacle()
         .ifPresent(it -> refusals.add(new Refusal(Code.REMOVAL, it.what(), it.next())));
+    EndpointAddress endpoint = new EndpointAddress(beforeAndAfter);
+    NamingWorkloads workloads =
+        new NamingWorkloads(beforeAndAfter, occupancy.dependents().settings(), leavers);
+    TiedVolumes volumes = new TiedVolumes(beforeAndAfter, occupancy, leavers);
+    endpoint.refusal().filter(_ -> !leavers.accepted().references()).ifPresent(refusals::add);
+    workloads.refusal().ifPresent(refusals::add);
+    volumes.refusal().ifPresent(refusals::add);
     if (!refusals.isEmpty()) {
       return refused(refusals, leftOut);
     }
-    List<Step> steps = steps(going, members, servers, fronts);
-    return new Plan(steps, List.of(), leftOut, notes(going, servers, count, fronts), opens(steps));
+    List<Step> steps = steps(going, members, servers, fronts, volumes);
+    List<Note> notes = notes(going, servers, count, fronts);
+    Stream.of(endpoint.note(), workloads.note(), volumes.note(), memberNames(beforeAndAfter))
+        .forEach(note -> note.ifPresent(notes::add));
+    return new Plan(steps, List.of(), leftOut, notes, opens(steps));
+  }
+
+  /// Where a successor is added afterwards, only {@link Replacement} knows all members.
+  private Optional<Note> memberNames(BeforeAndAfter change) {
+    boolean member =
+        change.going().stream()
+            .anyMatch(leaver -> leaver.member().isPresent() || leaver.roles().contains(Role.ETCD));
+    return member && leavers.successor().isEmpty()
+        ? KubesprayNames.note(
+            spec, change.after(), change.going().stream().map(RemovedHost::host).toList())
+        : Optional.empty();
   }
 
   private static Plan refused(List<Refusal> refusals, List<LeftOut> leftOut) {
@@ -245,9 +274,13 @@ public final class Removal {
   }
 
   private List<Step> steps(
-      List<RemovedHost> going, LeavingMembers members, LeavingServers servers, ApiFronts fronts) {
+      List<RemovedHost> going,
+      LeavingMembers members,
+      LeavingServers servers,
+      ApiFronts fronts,
+      TiedVolumes volumes) {
     StepList steps = new StepList();
-    Map<String, Step> emptied = new HashMap<>(nodes.empty(steps, going));
+    Map<String, Step> emptied = new HashMap<>(nodes.empty(steps, going, volumes));
     fronts.leave(steps, going, emptied, leavers.offline());
     if (!leavers.offline()) {
       announce(steps, going, emptied);
@@ -364,8 +397,7 @@ public final class Removal {
     return new Note(
         leavers
             .successor()
-            // An inventory without it: Replacement.removing.
-            .filter(host -> spec.host(host).isEmpty())
+            .filter(_ -> leavers.comesBack(spec))
             .map(host ->
                 "make sure that "
                     + host

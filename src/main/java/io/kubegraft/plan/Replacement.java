@@ -3,12 +3,16 @@ package io.kubegraft.plan;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
+import io.kubegraft.plan.etcd.KubesprayNames;
+import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
@@ -181,7 +185,7 @@ public final class Replacement {
         names,
         old.part(),
         old.eviction(),
-        new RemovalRequest.Accepted(true, member || old.accepted().evenVoters()),
+        old.accepted().with(true, member || old.accepted().evenVoters()),
         old.offline(),
         Optional.of(newcomer));
   }
@@ -189,7 +193,7 @@ public final class Replacement {
   /// The one that leaves last. Where a member came for it, etcd has as many voters as before.
   ///
   /// @param growth the plan for the new host
-  public RemovalRequest leavingLast(Plan growth) {
+  RemovalRequest leavingLast(Plan growth) {
     boolean member =
         growth.steps().stream()
             .anyMatch(step ->
@@ -200,8 +204,7 @@ public final class Replacement {
         old.names(),
         old.part(),
         old.eviction(),
-        new RemovalRequest.Accepted(
-            old.accepted().pending(), member || old.accepted().evenVoters()),
+        old.accepted().with(old.accepted().pending(), member || old.accepted().evenVoters()),
         old.offline());
   }
 
@@ -279,14 +282,47 @@ public final class Replacement {
         .collect(Collectors.toSet());
   }
 
-  /// The cluster in which the new host is there already.
-  public ClusterState added(Plan adding, ClusterState state) {
-    return PredictedState.after(adding, spec, state);
+  /// The whole plan where the new host comes first.
+  ///
+  /// @param growth the plan for the new host, in `now`
+  public Plan addingFirst(
+      Plan growth, ClusterState now, Occupancy occupancy, HostReferences references) {
+    ClusterState added = PredictedState.after(growth, spec, now);
+    Plan first =
+        ReplacingGrowth.withSnapshotElsewhere(
+            ReplacingGrowth.withoutNameNotes(growth, adding(now), now),
+            BeforeAndAfter.of(spec, now, references, old.known(spec, now)));
+    Plan removal =
+        Removal.plan(
+            spec,
+            added,
+            occupancy,
+            ReplacingGrowth.references(growth, added, references),
+            leavingLast(growth));
+    return telling(growth, of(first, removal, now));
+  }
+
+  /// The whole plan where the old host goes first.
+  ///
+  /// @param growth the plan for the new host, in `removed`
+  public Plan removingFirst(Plan removal, Plan growth, ClusterState now, ClusterState removed) {
+    Plan whole =
+        of(removal, ReplacingGrowth.withoutNameNotes(growth, adding(removed), removed), now);
+    List<RemovalRequest.RemovedHost> gone = old.known(spec, now);
+    boolean members =
+        !clientUrls(growth).isEmpty() || gone.stream().anyMatch(it -> it.member().isPresent());
+    return KubesprayNames.note(
+            spec,
+            PredictedState.after(growth, spec, removed),
+            gone.stream().map(it -> it.host()).filter(host -> !host.equals(newcomer)).toList())
+        .filter(_ -> members && !whole.steps().isEmpty())
+        .map(whole::with)
+        .orElse(whole);
   }
 
   /// The plan, with a word about a new host that gets nothing to do: an earlier run has added it,
   /// or it was there all the time.
-  public Plan telling(Plan growth, Plan whole) {
+  Plan telling(Plan growth, Plan whole) {
     return growth.nothingToDo() && !whole.steps().isEmpty()
         ? whole.with(
             new Note(
@@ -299,7 +335,7 @@ public final class Replacement {
   /// date is so only once, at the end, and not at all where it then is as it was.
   ///
   /// @param now the cluster before both
-  public static Plan of(Plan first, Plan second, ClusterState now) {
+  static Plan of(Plan first, Plan second, ClusterState now) {
     List<Refusal> refusals = all(first, second, Plan::refusals);
     List<LeftOut> leftOut = all(first, second, Plan::leftOut);
     if (!refusals.isEmpty() || !leftOut.isEmpty()) {

@@ -497,6 +497,12 @@ public enum Code {
       "A node can't be removed",
       "kubegraft removes only hosts that are named, and never the last control plane. It has to log"
           + " in to the host, to stop what runs there; `--offline` removes a host that is dead."),
+  STILL_NEEDED(
+      Group.BEFORE,
+      "Something still needs a host that is to be removed",
+      "A PersistentVolume lies on it, or a workload or the cluster's endpoint has its name or"
+          + " address. Move the data, or change the setting, first. `--accept-volume-loss` and"
+          + " `--accept-references` continue without that, also for a host that is dead."),
   NO_ROOM(
       Group.BEFORE,
       "There is no room for the pods of the nodes to be removed",
@@ -507,7 +513,8 @@ public enum Code {
       "A node can't be drained",
       "Either pods would be lost (no controller creates them again, or they have data in emptyDir"
           + " volumes): kubegraft asks for the same options as `kubectl drain`. Or pods did not go"
-          + " in time, usually because a PodDisruptionBudget allows no eviction. The node stays"
+          + " in time: the message says for each why, such as a PodDisruptionBudget or a finalizer."
+          + " The node stays"
           + " cordoned; `kubectl uncordon NODE` undoes that. An upgrade uncordons it by itself."),
   RELEASE_SITE(
       Group.RELEASES,

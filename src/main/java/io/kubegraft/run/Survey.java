@@ -28,6 +28,7 @@ import io.kubegraft.plan.host.Storage;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.CopyWays;
+import io.kubegraft.plan.node.Mentions;
 import io.kubegraft.plan.role.Donors;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.HostPort;
@@ -295,7 +296,8 @@ public final class Survey {
     return cluster
         .api()
         .pods()
-        .read(nodes, found -> Capacity.without(found, state, nodes).isEmpty());
+        .read(nodes, found -> Capacity.without(found, state, nodes).isEmpty())
+        .with(cluster.api().dependents().read(new Mentions(leaving, state)::areIn));
   }
 
   /// Where the coordinator finds the cluster's endpoint, if that is a name.

@@ -285,7 +285,7 @@ public final class Session implements AutoCloseable {
           BeforeAndAfter.of(spec, now, found.references(), leaving.known(without, now)).after();
       Plan growth =
           added(replacement.adding(after), after, replacement.accepting(scope.accepted(), now));
-      return planned(Replacement.of(removal, growth, now), found);
+      return planned(replacement.removingFirst(removal, growth, now, after), found);
     }
     Plan growth = added(replacement.adding(now), now, replacement.accepting(scope.accepted(), now));
     Optional<Refusal> inTwoRuns = replacement.inTwoRuns(growth, now);
@@ -293,18 +293,7 @@ public final class Session implements AutoCloseable {
       return planned(Plan.refused(inTwoRuns.get()), found);
     }
     return planned(
-        replacement.telling(
-            growth,
-            Replacement.of(
-                growth,
-                Removal.plan(
-                    spec,
-                    replacement.added(growth, now),
-                    found.occupancy(),
-                    found.references(),
-                    replacement.leavingLast(growth)),
-                now)),
-        found);
+        replacement.addingFirst(growth, now, found.occupancy(), found.references()), found);
   }
 
   /// The plan by which everybody is led to another address of the API.

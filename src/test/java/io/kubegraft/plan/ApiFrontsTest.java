@@ -247,7 +247,7 @@ class ApiFrontsTest {
             List.of(name),
             RemovalRequest.Part.ALL,
             new Eviction(false, false, 300),
-            new RemovalRequest.Accepted(true, true),
+            RemovalRequest.Accepted.NOTHING.with(true, true),
             offline));
   }
 

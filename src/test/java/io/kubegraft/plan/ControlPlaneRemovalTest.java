@@ -278,7 +278,7 @@ class ControlPlaneRemovalTest {
             List.of("k8s-node3"),
             RemovalRequest.Part.ALL,
             new Eviction(false, false, 300),
-            new RemovalRequest.Accepted(true, true),
+            RemovalRequest.Accepted.NOTHING.with(true, true),
             true,
             Optional.of("k8s-node3"));
 
@@ -348,7 +348,7 @@ class ControlPlaneRemovalTest {
                 List.of("k8s-node3"),
                 RemovalRequest.Part.ETCD,
                 new Eviction(false, false, 300),
-                new RemovalRequest.Accepted(false, true),
+                RemovalRequest.Accepted.NOTHING.with(false, true),
                 false));
 
     assertThat(plan.steps())
@@ -357,6 +357,7 @@ class ControlPlaneRemovalTest {
             "snapshot/k8s-node1",
             "etcd-remove/k8s-node3",
             "etcd-clean/k8s-node3",
+            "etcd-env/k8s-node1",
             "etcd-env/k8s-node2",
             "apiserver/k8s-node1",
             "apiserver/k8s-node2",
@@ -511,7 +512,7 @@ class ControlPlaneRemovalTest {
         List.of(names),
         RemovalRequest.Part.ALL,
         new Eviction(false, false, 300),
-        new RemovalRequest.Accepted(false, even),
+        RemovalRequest.Accepted.NOTHING.with(false, even),
         offline);
   }
 

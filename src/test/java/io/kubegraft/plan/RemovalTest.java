@@ -399,7 +399,7 @@ class RemovalTest {
         names,
         RemovalRequest.Part.ALL,
         eviction,
-        new RemovalRequest.Accepted(pending, false),
+        RemovalRequest.Accepted.NOTHING.with(pending, false),
         offline);
   }
 

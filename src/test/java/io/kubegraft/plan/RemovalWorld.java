@@ -115,7 +115,7 @@ final class RemovalWorld {
         names.subList(0, 1 + random.nextInt(Math.min(3, names.size()))),
         random.nextInt(6) == 0 ? RemovalRequest.Part.ETCD : RemovalRequest.Part.ALL,
         new Eviction(false, false, 300),
-        new RemovalRequest.Accepted(true, random.nextBoolean()),
+        RemovalRequest.Accepted.NOTHING.with(true, random.nextBoolean()),
         random.nextInt(3) == 0);
   }
 

@@ -42,7 +42,7 @@ class ReplacementTest {
     Step runtime = adding.add("new", new Action.StartRuntime("containerd.service"), "", List.of());
     adding.add("new", new KubeadmConfig(List.of("a"), List.of()), "", List.of(runtime));
     StepList removing = new StepList();
-    Step cordon = removing.add("old", new RemovalAction.Cordon("old"), "", List.of());
+    Step cordon = removing.add("old", new RemovalAction.Cordon("old", List.of()), "", List.of());
     removing.add("new", new KubeadmConfig(List.of("b"), List.of()), "", List.of(cordon));
 
     Plan plan = Replacement.of(plan(adding), plan(removing), cluster.state());
@@ -216,7 +216,7 @@ class ReplacementTest {
   @Test
   void aNewHostThatGetsNothingToDoIsNamed() {
     StepList removing = new StepList();
-    removing.add("k8s-node4", new RemovalAction.Cordon("k8s-node4"), "", List.of());
+    removing.add("k8s-node4", new RemovalAction.Cordon("k8s-node4", List.of()), "", List.of());
     Plan growth = plan(new StepList());
     Plan whole = Replacement.of(growth, plan(removing), cluster.state());
 

@@ -38,6 +38,8 @@ class ReplaceIT {
 
     assertThat(kills.kinds()).contains("join", "learner", "drain", "etcd-remove", "delete");
     assertServing(lab, "k8s-node2", "k8s-node3", "k8s-node6");
+    String left = inventory("left.ini", List.of("k8s-node2", "k8s-node3", "k8s-node6"));
+    assertThat(kubegraft.run("plan", "--detailed-exitcode", "-i", left).exit()).isEqualTo(0);
   }
 
   @Test

@@ -50,12 +50,17 @@ public final class DeadNode implements Work {
           Next.kubegraft("status"));
     }
     api.nodes().delete(action.nodeName());
-    new Waiting(LIMIT, PAUSE, progress)
-        .until(
-            this::left,
-            Code.DRAIN,
-            Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + action.nodeName())
-                .then(Next.kubectl("get volumeattachments")));
+    try {
+      new Waiting(LIMIT, PAUSE, progress)
+          .until(
+              this::left,
+              Code.DRAIN,
+              Next.kubectl(
+                      "get pods -A -o wide --field-selector spec.nodeName=" + action.nodeName())
+                  .then(Next.kubectl("get volumeattachments")));
+    } catch (StepException e) {
+      throw StayingPods.explain(e, api.pods(), action.nodeName(), _ -> true);
+    }
     return "node deleted, its pods and volumes released";
   }
 

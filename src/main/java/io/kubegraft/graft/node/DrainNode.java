@@ -106,8 +106,11 @@ public final class DrainNode implements Work {
           .until(this::missing, Code.DRAIN, next());
     } catch (StepException e) {
       Next looks = Next.all(held.values().stream().map(RefusedEviction::look));
-      throw new StepException(
-          e.problem().code(), e.problem().what(), looks.then(e.problem().next()), e);
+      throw StayingPods.explain(
+          new StepException(e.code(), e.problem().what(), looks.then(e.next()), e),
+          pods,
+          action.nodeName(),
+          all.stream().map(PodInfo::fullName).collect(Collectors.toSet())::contains);
     }
     return all.isEmpty()
         ? "volumes detached"
@@ -181,9 +184,7 @@ public final class DrainNode implements Work {
   }
 
   private Next next() {
-    return Next.kubectl("get poddisruptionbudgets -A")
-        .then(
-            Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + action.nodeName()))
+    return Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + action.nodeName())
         .thenApply()
         .then(wayBack);
   }

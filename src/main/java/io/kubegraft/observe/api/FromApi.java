@@ -142,7 +142,7 @@ final class FromApi {
 
   /// `matchFields` knows one field, the node's name, under a key that no label can have. It stands
   /// among the expressions: a set that names its nodes doesn't want a newcomer.
-  private static DaemonSet.Term term(NodeSelectorTerm term) {
+  static DaemonSet.Term term(NodeSelectorTerm term) {
     return new DaemonSet.Term(
         Stream.concat(
                 orEmpty(term.getMatchExpressions()).stream(),

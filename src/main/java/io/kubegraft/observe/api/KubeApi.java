@@ -283,7 +283,12 @@ public final class KubeApi implements AutoCloseable {
 
   /// All pods, for whoever empties a node.
   public Pods pods() {
-    return new Pods(client, once, writes, patches);
+    return new Pods(client, once, writes, patches, time);
+  }
+
+  /// What else may depend on a node that leaves.
+  public DependentsReader dependents() {
+    return new DependentsReader(client);
   }
 
   public TrialPods trialPods() {

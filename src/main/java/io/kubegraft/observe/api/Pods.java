@@ -6,6 +6,7 @@ import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.problem.Next;
 import java.net.HttpURLConnection;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,16 +22,23 @@ public final class Pods {
   private final KubernetesClient once;
   private final Writes writes;
   private final Patches patches;
+  private final InstantSource time;
 
   /// The version of its API, once it was asked for.
   private volatile String policy = "";
 
   /// @param once for one try of a write
-  Pods(KubernetesClient client, KubernetesClient once, Writes writes, Patches patches) {
+  Pods(
+      KubernetesClient client,
+      KubernetesClient once,
+      Writes writes,
+      Patches patches,
+      InstantSource time) {
     this.client = client;
     this.once = once;
     this.writes = writes;
     this.patches = patches;
+    this.time = time;
   }
 
   /// The pods of the nodes that are to leave, and how much room the others have for them.
@@ -103,6 +111,11 @@ public final class Pods {
       }
       return Optional.of(RefusedEviction.of(pod, e));
     }
+  }
+
+  /// Those that were told to end.
+  public EndingPods ending() {
+    return new EndingPods(client, time);
   }
 
   /// The PersistentVolumes that are attached to a node.

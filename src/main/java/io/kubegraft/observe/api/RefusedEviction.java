@@ -6,6 +6,7 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.problem.Next;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Why the API server did not evict a pod at one try, in its words: a PodDisruptionBudget, two of
@@ -30,10 +31,14 @@ public record RefusedEviction(String why, Next look) {
             .filter(text -> !text.isBlank())
             .collect(Collectors.joining("; "));
     String why = told.isEmpty() ? ApiWords.of(refused) : told;
+    boolean budget = why.toLowerCase(Locale.ROOT).replace(" ", "").contains("disruptionbudget");
     return new RefusedEviction(
         why,
         why.contains("webhook")
             ? Next.kubectl("get validatingwebhookconfigurations,mutatingwebhookconfigurations")
-            : Next.none());
+            : budget
+                ? Next.kubectl("-n " + pod.namespace() + " get poddisruptionbudgets")
+                    .as("more of its pods must be ready, or the budget must allow more")
+                : Next.none());
   }
 }

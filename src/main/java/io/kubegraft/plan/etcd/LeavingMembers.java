@@ -154,7 +154,7 @@ public final class LeavingMembers {
         new EtcdAction.PeerList(EtcdHosts.peerList(beforeAndAfter.after()));
     return EtcdHosts.ofVoters(beforeAndAfter.spec(), beforeAndAfter.after()).stream()
         .map(HostSpec::name)
-        .filter(host -> isRead(host, changed))
+        .filter(host -> needsList(host, changed))
         .map(host ->
             steps.add(
                 host,
@@ -164,9 +164,14 @@ public final class LeavingMembers {
         .toList();
   }
 
-  private boolean isRead(String host, boolean changed) {
-    return beforeAndAfter.references().hosts().get(host) instanceof OnHost.Files files
-        && (changed || !voters().containsAll(files.etcdPeers().keySet()));
+  /// A host that was not looked at becomes a member earlier in the same run, and gets the list with
+  /// those that leave.
+  private boolean needsList(String host, boolean changed) {
+    return switch (beforeAndAfter.references().hosts().get(host)) {
+      case OnHost.Files files -> changed || !voters().containsAll(files.etcdPeers().keySet());
+      case OnHost.NotSeen _ -> false;
+      case null -> changed;
+    };
   }
 
   private Set<String> voters() {

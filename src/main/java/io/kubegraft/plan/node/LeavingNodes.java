@@ -91,7 +91,7 @@ public final class LeavingNodes {
   }
 
   /// @return the last step of each, by host
-  public Map<String, Step> empty(StepList steps, List<RemovedHost> going) {
+  public Map<String, Step> empty(StepList steps, List<RemovedHost> going, TiedVolumes volumes) {
     List<RemovedHost> nodes = going.stream().filter(leaver -> leaver.node().isPresent()).toList();
     Map<String, Step> emptied = new HashMap<>();
     if (leavers.offline()) {
@@ -112,7 +112,7 @@ public final class LeavingNodes {
       cordoned.add(
           steps.add(
               leaver.host(),
-              new RemovalAction.Cordon(leaver.nodeName()),
+              new RemovalAction.Cordon(leaver.nodeName(), volumes.on(leaver.nodeName())),
               nodes.size() == 1
                   ? "its pods must not come back"
                   : "all are cordoned first: pods must not move to a node that is removed, too",

@@ -41,8 +41,16 @@ public record RemovalRequest(
   ///
   /// @param pending whether pods may be left without room (`--accept-pending`)
   /// @param evenVoters whether etcd may end with an even number of voters (`--accept-even`)
-  public record Accepted(boolean pending, boolean evenVoters) {
-    public static final Accepted NOTHING = new Accepted(false, false);
+  /// @param volumeLoss whether PersistentVolumes may stay behind (`--accept-volume-loss`)
+  /// @param references whether workloads may go on naming them (`--accept-references`)
+  public record Accepted(
+      boolean pending, boolean evenVoters, boolean volumeLoss, boolean references) {
+    public static final Accepted NOTHING = new Accepted(false, false, false, false);
+
+    /// The same but for these two.
+    public Accepted with(boolean mayPend, boolean mayBeEven) {
+      return new Accepted(mayPend, mayBeEven, volumeLoss, references);
+    }
   }
 
   public RemovalRequest {
@@ -53,6 +61,19 @@ public record RemovalRequest(
   public RemovalRequest(
       List<String> names, Part part, Eviction eviction, Accepted accepted, boolean offline) {
     this(names, part, eviction, accepted, offline, Optional.empty());
+  }
+
+  /// Whether the host itself is added again. It is then left out of the inventory for the removal.
+  public boolean comesBack(ClusterSpec spec) {
+    return successor.filter(host -> spec.host(host).isEmpty()).isPresent();
+  }
+
+  /// The names and addresses that the successor has: a new machine may get those of a dead one.
+  public Set<String> takenOver(ClusterSpec spec) {
+    return successor.flatMap(spec::host).stream()
+        .flatMap(host -> HostIdentities.inCertificates(host).stream())
+        .map(Addresses::canonical)
+        .collect(Collectors.toSet());
   }
 
   /// One of them.

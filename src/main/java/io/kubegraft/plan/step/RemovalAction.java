@@ -16,7 +16,13 @@ public sealed interface RemovalAction extends Action {
   }
 
   /// No new pod comes to it.
-  record Cordon(String nodeName) implements RemovalAction {
+  ///
+  /// @param volumes the PersistentVolumes that the plan knows to lie there
+  record Cordon(String nodeName, List<String> volumes) implements RemovalAction {
+    public Cordon {
+      volumes = List.copyOf(volumes);
+    }
+
     @Override
     public String kind() {
       return "cordon";

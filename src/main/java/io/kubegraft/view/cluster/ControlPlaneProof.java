@@ -5,11 +5,16 @@ import io.kubegraft.cluster.Availability;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.view.run.RunLog;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What a run that touched control planes or etcd proves beside the nodes. Empty is what could not
 /// be read.
@@ -26,8 +31,15 @@ public record ControlPlaneProof(
     servers = servers.map(List::copyOf);
   }
 
-  /// Where the snapshot lies that was taken before anything changed, in its step's own words.
+  /// Where the snapshot lies that was taken before anything changed, in its step's own words. One
+  /// on a host that has left is named only if there is no other.
   static Optional<String> snapshot(Proof proof) {
+    Set<String> left =
+        proof.steps().stream()
+            .map(RunLog.Entry::step)
+            .filter(step -> step.action() instanceof RemovalAction removal && !removal.nodeStays())
+            .map(Step::host)
+            .collect(Collectors.toSet());
     return proof.steps().stream()
         .filter(entry -> isSnapshot(entry.step().action()))
         .filter(entry ->
@@ -35,6 +47,7 @@ public record ControlPlaneProof(
               case DONE, UNCHANGED -> true;
               case FAILED, SKIPPED -> false;
             })
+        .sorted(Comparator.comparing(entry -> left.contains(entry.step().host())))
         .map(RunLog.Entry::text)
         .findFirst();
   }

@@ -3,6 +3,7 @@ package io.kubegraft.view.plan;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -51,7 +52,14 @@ public final class PlanMarkdown {
                 alike.first().next()));
     if (!plan.notes().isEmpty()) {
       line("");
-      plan.notes().forEach(note -> line("- Note: " + escaped(note.text())));
+      for (Note note : plan.notes()) {
+        line("- Note: " + escaped(note.sentence()));
+        if (!note.lines().isEmpty()) {
+          // Indented code: nothing in it is markup.
+          line("");
+          note.lines().forEach(code -> line("      " + Columns.clean(code)));
+        }
+      }
     }
     return out.toString();
   }

@@ -5,6 +5,7 @@ import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Problem;
@@ -65,7 +66,10 @@ public final class PlanText {
     }
     if (!plan.notes().isEmpty()) {
       page.gap();
-      plan.notes().forEach(note -> page.paragraph("Note: ", look.dim("Note: "), note.text()));
+      for (Note note : plan.notes()) {
+        page.paragraph("Note: ", look.dim("Note: "), note.sentence());
+        note.lines().forEach(line -> page.line("        " + Columns.clean(line)));
+      }
     }
     return page.text();
   }

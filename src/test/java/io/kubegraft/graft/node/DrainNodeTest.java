@@ -2,12 +2,14 @@ package io.kubegraft.graft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.api.Attachments;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.RemovalAction.Drain;
+import io.kubegraft.problem.Operator;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -159,6 +161,66 @@ class DrainNodeTest {
     drain.verify((_, _, _) -> {});
 
     assertThat(api.paths(PODS)).containsExactly(PODS + "operator-2");
+  }
+
+  @Test
+  void eachPodThatIsStillThereHasItsCauseAndTheAdviceFitsIt() {
+    node("True");
+    ending("held", "2020-01-01T00:00:00Z", 0, "\"example.org/backup\"");
+    ending("slow", "2999-01-01T00:00:00Z", 3600, "");
+    ending("stuck", "2020-01-01T00:00:00Z", 30, "");
+
+    StepException failed = failedDrain();
+
+    assertThat(failed.getMessage())
+        .contains(
+            "default/held: it has ended, and is held by finalizer example.org/backup",
+            "default/slow: its grace period of 3600 s lasts until 2999-01-01T00:00:00Z",
+            "default/stuck: its grace period is over, and the kubelet has not ended it");
+    assertThat(failed.next().inWords(Operator.unknown()))
+        .startsWith("kubectl -n default patch pod held --type=merge")
+        .contains("--drain-timeout 3660", "kubectl -n default describe pod stuck")
+        .doesNotContain("poddisruptionbudgets", "--offline");
+  }
+
+  @Test
+  void aDeadKubeletIsNamedAndNotTheGracePeriod() {
+    node("Unknown");
+    ending("web", "2999-01-01T00:00:00Z", 30, "");
+
+    StepException failed = failedDrain();
+
+    assertThat(failed.getMessage())
+        .contains("default/web: no kubelet ends it, the node is NotReady");
+    assertThat(failed.next().inWords(Operator.unknown())).contains("--offline");
+  }
+
+  /// The fake deletes what is evicted; the API keeps a pod that is ending.
+  private static StepException failedDrain() {
+    api.refusing(call ->
+        call.endsWith("/eviction") ? Optional.of(new FakeApi.Refusal(404, 0)) : Optional.empty());
+    return catchThrowableOfType(StepException.class, () -> drain(1).act((_, _, _) -> {}));
+  }
+
+  private static void node(String ready) {
+    api.put(
+        "/api/v1/nodes/node6",
+        """
+        {"metadata": {"name": "node6", "creationTimestamp": "2020-01-01T00:00:00Z"}, "spec": {},
+         "status": {"conditions": [{"type": "Ready", "status": "%s"}]}}
+        """
+            .formatted(ready));
+  }
+
+  private static void ending(String name, String until, int grace, String finalizers) {
+    api.put(
+        PODS + name,
+        """
+        {"metadata": {%s, "uid": "%s", "deletionTimestamp": "%s", "deletionGracePeriodSeconds": %d,
+          "finalizers": [%s], "ownerReferences": [{"kind": "Job", "name": "x", "controller": true}]},
+         "spec": {%s}}
+        """
+            .formatted(named(name), name, until, grace, finalizers, NODE));
   }
 
   private static final String NODE = "\"nodeName\":\"node6\"";

@@ -7,6 +7,7 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -306,6 +307,32 @@ class ProofTextTest {
         .contains("stale: --etcd-servers lacks https://10.200.70.12:2379 (etcd2)")
         .contains("could not be read: the nodes: the API does not answer: reset")
         .contains("12 requests could not be sent");
+  }
+
+  @Test
+  void theSnapshotThatIsNamedLiesOnAHostThatStays() {
+    RunLog log = new RunLog();
+    EtcdAction snapshot = new EtcdAction.Snapshot("etcd", "url", "/var/backups/kubegraft", 5);
+    for (Step step :
+        List.of(
+            Samples.step("old", snapshot, ""),
+            Samples.step("new", snapshot, ""),
+            Samples.step("old", new RemovalAction.CleanMember(false), ""))) {
+      log.accept(new Event.StepDone(Story.START, step, true, "on " + step.host(), Duration.ZERO));
+    }
+    Proof any = controlPlaneProof(Vitals.troubled(), List.of());
+    Proof proof =
+        new Proof(
+            any.result(),
+            log.entries(),
+            any.nodes(),
+            any.newNodes(),
+            any.controlPlaneProof(),
+            any.unread(),
+            any.now(),
+            any.next());
+
+    assertThat(ControlPlaneProof.snapshot(proof)).contains("on new");
   }
 
   private static Proof controlPlaneProof(ControlPlaneProof controlPlaneProof, List<String> unread) {
