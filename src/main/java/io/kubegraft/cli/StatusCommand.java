@@ -1,8 +1,10 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.run.SiblingSurvey;
 import io.kubegraft.run.Survey;
 import io.kubegraft.session.DownException;
 import io.kubegraft.session.ExitCode;
@@ -14,6 +16,7 @@ import io.kubegraft.view.cluster.StatusText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -49,7 +52,8 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
       names = "--deep",
       description =
           "Log in to every host of the inventory too, and check its files: local"
-              + " proxy, kubelet.conf, etcd.env, certificates.")
+              + " proxy, kubelet.conf, etcd.env, certificates. Compare each node with its"
+              + " siblings.")
   private boolean deep;
 
   @Override
@@ -71,7 +75,15 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
   }
 
   private Integer show(Session session) {
-    StatusText.Status status = StatusReading.of(session, session.cluster().read(), hosts(session));
+    ClusterState state = session.cluster().read();
+    Map<String, Derived.OnHost> hosts = hosts(session);
+    List<HostSpec> seen =
+        session.spec().hosts().stream()
+            .filter(host -> hosts.get(host.name()) instanceof Derived.OnHost.Files)
+            .toList();
+    StatusText.Status status =
+        StatusReading.of(session, state, hosts)
+            .with(SiblingSurvey.inService(session.fleet(), seen, state, session.forks()));
     output.print(format ->
         switch (format) {
           case TEXT ->

@@ -16,6 +16,7 @@ import io.kubegraft.plan.etcd.EtcdPath;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.BrokenDaemonSets;
+import io.kubegraft.plan.node.ComparisonNote;
 import io.kubegraft.plan.node.CopyWays;
 import io.kubegraft.plan.node.HostNotes;
 import io.kubegraft.plan.node.NodeSteps;
@@ -136,6 +137,7 @@ public final class Planner {
     OtherPods.note(grafts, state, fronts.parts()).ifPresent(notes::add);
     Order.Ordered ordered = new Order(spec, state, models, scope, repairs, grafts).order();
     leftOut.addAll(ordered.leftOut());
+    ComparisonNote.of(grafts, models.comparisons(), ordered.steps()).ifPresent(notes::add);
     return new Plan(ordered.steps(), List.of(), leftOut, notes, opens(ordered.steps()));
   }
 
@@ -243,6 +245,7 @@ public final class Planner {
     SortedSet<String> opens = new TreeSet<>();
     if (!steps.isEmpty()) {
       opens.add(state.api().coordinator());
+      models.comparisons().values().forEach(comparison -> opens.addAll(comparison.asked()));
       for (Step step : steps) {
         opens.add(step.host());
         opens.addAll(step.action().others());

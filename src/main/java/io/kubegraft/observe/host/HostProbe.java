@@ -175,6 +175,8 @@ public final class HostProbe {
               "ip_vs_rr",
               "ip_vs_wrr",
               "ip_vs_sh",
+              "ip_vs_wlc",
+              "ip_vs_lc",
               "nf_conntrack"),
           List.of(
               "containerd", "crio", "docker", "cri-docker", "kubelet", "etcd", HostFacts.FAPOLICYD),

@@ -68,6 +68,11 @@ public final class Kernel {
     return settings;
   }
 
+  /// The keys of those, which every new node is checked for.
+  public static Set<String> usualKeys() {
+    return ofKubespray().keySet();
+  }
+
   /// Limits, of which more is as good.
   private static final Set<String> AT_LEAST =
       Set.of(

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.role;
 
+import io.kubegraft.cluster.Comparison;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.cluster.EtcdModel;
 import io.kubegraft.cluster.NodeModel;
@@ -11,12 +12,14 @@ import java.util.Set;
 /// What newcomers are modelled on, by inventory name of the host that it was read from.
 ///
 /// @param available packages (`name=version`) that a newcomer can get, by its inventory name
+/// @param comparisons of newcomers with their siblings, by inventory name
 /// @param troubles why a host could not be read, by inventory name
 public record Models(
     Map<String, NodeModel> nodes,
     Map<String, ControlPlaneModel> controlPlanes,
     Map<String, EtcdModel> etcd,
     Map<String, Set<String>> available,
+    Map<String, Comparison> comparisons,
     Map<String, String> troubles) {
   /// Where nobody was asked for packages.
   public Models(
@@ -24,11 +27,12 @@ public record Models(
       Map<String, ControlPlaneModel> controlPlanes,
       Map<String, EtcdModel> etcd,
       Map<String, String> troubles) {
-    this(nodes, controlPlanes, etcd, Map.of(), troubles);
+    this(nodes, controlPlanes, etcd, Map.of(), Map.of(), troubles);
   }
 
   public Models {
     available = Map.copyOf(available);
+    comparisons = Map.copyOf(comparisons);
     nodes = Map.copyOf(nodes);
     controlPlanes = Map.copyOf(controlPlanes);
     etcd = Map.copyOf(etcd);
@@ -41,7 +45,12 @@ public record Models(
 
   /// The same, with what newcomers can get.
   public Models having(Map<String, Set<String>> packages) {
-    return new Models(nodes, controlPlanes, etcd, packages, troubles);
+    return new Models(nodes, controlPlanes, etcd, packages, comparisons, troubles);
+  }
+
+  /// The same, with what newcomers lack.
+  public Models compared(Map<String, Comparison> found) {
+    return new Models(nodes, controlPlanes, etcd, available, found, troubles);
   }
 
   /// A donor as a newcomer is modelled on it: its programs are installed where the newcomer can get

@@ -60,6 +60,9 @@ public final class StatusJson {
     status.derived().clusterInfoServer().ifPresent(server -> node.put("clusterInfoServer", server));
     ObjectNode hosts = node.putObject("hosts");
     new TreeMap<>(status.derived().hosts()).forEach((host, found) -> hosts.set(host, host(found)));
+    if (!status.lacks().isEmpty()) {
+      LacksText.json(status.lacks(), node.putObject("siblings"));
+    }
     return Json.document(node);
   }
 

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.Lack;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunAtWork;
 import io.kubegraft.plan.controlplane.Drift;
@@ -46,6 +47,8 @@ public final class StatusText {
   /// @param notInInventory nodes that the inventory doesn't name; they are kept
   /// @param membersNotInInventory the same of etcd members, each with its address
   /// @param atWork the run that has the cluster's lock
+  /// @param lacks beside their siblings, by host, of those that were asked; empty for one that did
+  ///   not tell
   public record Status(
       ClusterState cluster,
       Derived derived,
@@ -54,12 +57,49 @@ public final class StatusText {
       Collection<String> notInInventory,
       Collection<String> membersNotInInventory,
       Optional<RunAtWork> atWork,
-      Instant now) {
+      Instant now,
+      Map<String, Optional<List<Lack>>> lacks) {
+    /// Where no node was compared with its siblings.
+    public Status(
+        ClusterState cluster,
+        Derived derived,
+        Map<String, String> memberHosts,
+        Collection<String> notInCluster,
+        Collection<String> notInInventory,
+        Collection<String> membersNotInInventory,
+        Optional<RunAtWork> atWork,
+        Instant now) {
+      this(
+          cluster,
+          derived,
+          memberHosts,
+          notInCluster,
+          notInInventory,
+          membersNotInInventory,
+          atWork,
+          now,
+          Map.of());
+    }
+
     public Status {
+      lacks = Map.copyOf(lacks);
       memberHosts = Map.copyOf(memberHosts);
       notInCluster = List.copyOf(notInCluster);
       notInInventory = List.copyOf(notInInventory);
       membersNotInInventory = List.copyOf(membersNotInInventory);
+    }
+
+    public Status with(Map<String, Optional<List<Lack>>> found) {
+      return new Status(
+          cluster,
+          derived,
+          memberHosts,
+          notInCluster,
+          notInInventory,
+          membersNotInInventory,
+          atWork,
+          now,
+          found);
     }
 
     /// What a run began and has not finished.
@@ -118,6 +158,7 @@ public final class StatusText {
     page.gap();
     unfinished(status);
     derived(status);
+    LacksText.show(status.lacks(), page, look);
     if (!status.notInCluster().isEmpty()
         || !status.notInInventory().isEmpty()
         || !status.membersNotInInventory().isEmpty()) {

@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Puts a host right, one attempt for each thing. POSIX sh. Every attempt can be made again: what is
 # as wanted stays untouched. Prints `failed NUMBER why` for what went wrong, and `end`.
 # After this text stand the attempts, as the function `mends`.

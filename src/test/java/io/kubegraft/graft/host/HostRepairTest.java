@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.graft.node.WrittenSettings;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.LocalHost;
@@ -418,6 +419,33 @@ class HostRepairTest {
 
     assertThat(read("/etc/hostname")).isEqualTo("new.invalid\n");
     assertThat(lines("/etc/hosts")).endsWith("127.0.1.1 new.invalid");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "busybox sh"})
+  void whatWasSavedForTheNextBootIsTakenBackAndNothingElse(String shell) throws IOException {
+    assumeTrue(LocalHost.has(shell.split(" ")[0]), shell + " is not on this machine");
+    put("/etc/sysctl.conf", "# ours\nvm.swappiness=1\nkernel.panic =\t5\n");
+    Map<String, String> settings =
+        Map.of("kernel.panic", "10", "vm.swappiness", "1", "a.b", "1 2", "c.d", "3");
+    mend(
+        host(shell),
+        List.of(
+            new Mend.LoadModule("br_netfilter"),
+            new Mend.Sysctl("net.ipv4.ip_forward", "0", "1"),
+            new Mend.KeepSettings("/etc/sysctl.conf", settings, "k8s-node4")));
+    mend(
+        host(shell),
+        List.of(new Mend.KeepSettings("/etc/sysctl.conf", Map.of("kernel.panic", "20"), "other")));
+    put("/etc/sysctl.conf", read("/etc/sysctl.conf").replace("c.d=3", "c.d=4"));
+
+    WrittenSettings.takeBack(host(shell));
+    WrittenSettings.takeBack(host(shell));
+
+    assertThat(read("/etc/sysctl.conf").lines())
+        .containsExactlyInAnyOrder("# ours", "vm.swappiness=1", "kernel.panic =\t5", "c.d=4");
+    assertThat(at(SYSCTLS)).doesNotExist();
+    assertThat(at(MODULES)).doesNotExist();
   }
 
   @Test
