@@ -3,6 +3,7 @@ package io.kubegraft.cluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /// What a component of the control plane is given: by its static pod's manifest, or by kubeadm's
@@ -54,6 +55,11 @@ public record Component(Map<String, List<String>> flags, List<Mount> mounts, Lis
   /// @param hostPath where it lies on the host
   /// @param path where the component sees it
   public record Mount(String hostPath, String path) {}
+
+  /// Whether kubeadm would take a variable of that name from its environment into its pods.
+  public static boolean isProxyVariable(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith("_proxy");
+  }
 
   /// Adds a flag as a command line has it: the same name may come more than once.
   public static void put(Map<String, List<String>> flags, String name, String value) {

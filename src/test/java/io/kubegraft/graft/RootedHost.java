@@ -95,8 +95,20 @@ public final class RootedHost implements Host {
     ports.put(address + ":" + port, localPort);
   }
 
-  /// A process of that number.
+  /// A process of that number, in a static pod of its own.
   public void process(int number, String... arguments) {
+    inPod(number, staticPod(number));
+    file("/proc/" + number + "/cmdline", String.join("\0", arguments) + "\0");
+  }
+
+  /// How the control group of that process's static pod is called.
+  public static String staticPod(int number) {
+    return "pod%032x".formatted(number);
+  }
+
+  /// A process of that number, in a pod that somebody has made through the API.
+  public void workload(int number, String... arguments) {
+    inPod(number, "pod%08x-7c1e-4b0a-9d55-0123456789ab".formatted(number));
     file("/proc/" + number + "/cmdline", String.join("\0", arguments) + "\0");
   }
 

@@ -4,6 +4,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.ServedCertificate;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
 import io.kubegraft.problem.Code;
@@ -25,7 +26,8 @@ public final class AddressRelease implements Work {
   private static final Duration MOVE_LIMIT = Duration.ofSeconds(30);
   private static final Duration HANDSHAKE = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final String STOP = Script.beside(AddressRelease.class, "address-stop.sh");
+  private static final String STOP =
+      OwnProcesses.functions() + Script.beside(AddressRelease.class, "address-stop.sh");
   private static final String AGAIN = Script.beside(AddressRelease.class, "address-again.sh");
 
   private final Host host;

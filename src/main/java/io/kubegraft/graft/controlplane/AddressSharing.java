@@ -198,7 +198,7 @@ public final class AddressSharing implements Work {
     new Waiting(REACH_LIMIT, PAUSE, progress)
         .until(
             () ->
-                !Processes.running(newcomer, List.of(ApiFront.KEEPALIVED)).isEmpty()
+                Processes.runs(newcomer, ApiFront.KEEPALIVED)
                     ? Optional.empty()
                     : Optional.of(newcomer.name() + ": keepalived does not run yet"),
             Code.VIRTUAL_ADDRESS,

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -45,7 +46,7 @@ public final class ApiServerFollow implements Work {
       boolean asks = manifest.asks(action.etcdServers());
       if (action.anew()) {
         // They remember what etcd no longer knows. The kubelet starts them again.
-        ControlPlaneProcesses.end(
+        Processes.end(
             host,
             asks
                 ? List.of("kube-controller-manager", "kube-scheduler", "kube-apiserver")

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
@@ -141,7 +142,12 @@ final class ApiServerRestart {
   }
 
   private boolean kubeletPutsOff() {
-    Output said = host.run("PATH=/usr/local/bin:/opt/bin:$PATH kubelet --version", LIMIT);
+    Output said =
+        host.run(
+            "# ask the kubelet for its version\n"
+                + RuntimeKind.functions()
+                + "\"$(kubelet_program)\" --version",
+            LIMIT);
     Matcher version = KUBELET.matcher(said.stdout());
     return version.find() && Integer.parseInt(version.group(1)) >= PUTS_OFF_SINCE;
   }

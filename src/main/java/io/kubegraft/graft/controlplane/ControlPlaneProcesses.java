@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.graft.step.Processes;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The processes of a host's static pods, as the host's own kernel shows them: which runtime runs
-/// them, and whether it has a tool to ask, makes no difference.
+/// The processes of a host's static pods while the kubelet replaces them: who listens, and which
+/// pods are there.
 final class ControlPlaneProcesses {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -18,14 +18,14 @@ final class ControlPlaneProcesses {
   /// name them, who has one of them open, and the control group of the pod that a process is in,
   /// which is the parent of its container's.
   private static final String FIND =
-      Processes.FIND
+      OwnProcesses.functions()
           + """
           sockets() {
             grep -h ":$hex [0-9A-F]*:0000 0A " /proc/net/tcp /proc/net/tcp6 2>/dev/null |
               while read -r _ _ _ _ _ _ _ _ _ inode _; do echo "socket:[$inode]"; done
           }
           listens() {
-            fds=$(ls -l "$1/fd" 2>/dev/null)
+            fds=$(ls -l "/proc/$1/fd" 2>/dev/null)
             for s in $(sockets); do
               case $fds in *"$s"*) return 0 ;; esac
             done
@@ -33,15 +33,10 @@ final class ControlPlaneProcesses {
           }
           pod() {
             found=
-            while IFS=: read -r _ kinds path; do
-              case $kinds in
-                '') at=/sys/fs/cgroup$path ;;
-                name=*) at=/sys/fs/cgroup/${kinds#name=}$path ;;
-                *) at=/sys/fs/cgroup/$kinds$path ;;
-              esac
+            for at in $(control_groups "$1"); do
               at=${at%/*}
               case ${at##*/} in *pod*) [ ! -d "$at" ] || found=$found:$at ;; esac
-            done 2>/dev/null <"$1/cgroup"
+            done
             echo "${found:-:}"
           }
           """;
@@ -55,9 +50,9 @@ final class ControlPlaneProcesses {
   /// @param flag what it was started with for the flag that was asked for; empty where it has none
   record Running(String number, boolean listens, List<String> pod, String flag) {}
 
-  /// The processes of that name; of those, only who listens on the port, as soon as somebody does:
-  /// a server that was told to end closes its door at once and stays up to half a minute for the
-  /// watches that it has.
+  /// The processes of that static pod; of those, only who listens on the port, as soon as somebody
+  /// does: a server that was told to end closes its door at once and stays up to half a minute for
+  /// the watches that it has.
   static List<Running> running(Host host, String program, int port, String flag) {
     List<Running> all =
         host.must(
@@ -66,10 +61,10 @@ final class ControlPlaneProcesses {
                     + """
                     hex=$(printf '%%04X' %2$d)
                     look() {
-                      for p in $(processes %1$s); do
+                      for p in $(pod_processes %1$s); do
                         door=closed
                         listens "$p" && door=open
-                        echo "${p##*/} $door $(pod "$p") $(tr '\\0' '\\n' <"$p/cmdline" 2>/dev/null | sed -n 's/^--%3$s=//p' | head -n 1)"
+                        echo "$p $door $(pod "$p") $(tr '\\0' '\\n' <"/proc/$p/cmdline" 2>/dev/null | sed -n 's/^--%3$s=//p' | head -n 1)"
                       done
                     }
                     # A table of the kernel that changes while it is read may lack a line: three looks.
@@ -110,10 +105,9 @@ final class ControlPlaneProcesses {
             hex=$(printf '%%04X' %2$d)
             end=$(($(date +%%s) + %4$d))
             for p in %3$s; do
-              p=/proc/$p
               # A table of the kernel that changes while it is read may lack a line: three looks.
               closed=0
-              while is "$p" %1$s && [ $closed -lt 3 ]; do
+              while is_program "$p" %1$s && [ $closed -lt 3 ]; do
                 closed=$((closed + 1))
                 if listens "$p"; then
                   closed=0
@@ -122,8 +116,8 @@ final class ControlPlaneProcesses {
                 sleep 0.1
               done
               n=0
-              while is "$p" %1$s && [ $n -lt 6 ]; do n=$((n + 1)); sleep 0.2; done
-              if is "$p" %1$s && ! listens "$p"; then kill -KILL "${p#/proc/}" 2>/dev/null; fi
+              while is_program "$p" %1$s && [ $n -lt 6 ]; do n=$((n + 1)); sleep 0.2; done
+              if is_program "$p" %1$s && in_static_pod "$p" %1$s && ! listens "$p"; then kill -KILL "$p" 2>/dev/null; fi
             done
             echo gone
             """
@@ -192,10 +186,5 @@ final class ControlPlaneProcesses {
   private static String besides(List<Running> ended) {
     String pod = ended.getFirst().pod().getFirst();
     return pod.substring(0, pod.lastIndexOf('/'));
-  }
-
-  /// Ends them. A kubelet that runs starts them again.
-  static void end(Host host, List<String> programs) {
-    Processes.end(host, programs);
   }
 }

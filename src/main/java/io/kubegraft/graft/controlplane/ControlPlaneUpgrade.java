@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
 ///    registry can't have, and refuses what the plan has looked at. So are its CoreDNS and
 ///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
+///    The pods keep the proxy variables that they have ({@link ProxyVariables}).
 /// 3. After the last control plane kube-proxy gets the new image ({@link KubeProxyUpgrade}).
 /// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
@@ -242,6 +243,13 @@ public final class ControlPlaneUpgrade implements Work {
   }
 
   private void kubeadm() {
+    Optional<String> own = KubeadmPatches.folderOn(host);
+    try (ProxyVariables.Patches patches = ProxyVariables.on(host).asPatchesOn(host, own)) {
+      kubeadm(patches.folder().or(() -> own));
+    }
+  }
+
+  private void kubeadm(Optional<String> patches) {
     String command =
         action.kubeadm()
             + " upgrade "
@@ -255,14 +263,12 @@ public final class ControlPlaneUpgrade implements Work {
             options='--etcd-upgrade=false --skip-phases=preflight,addon/coredns,addon/kube-proxy'
             # kubeadm renews these only with an etcd that it upgrades itself. etcd reads them anew by itself.
             for name in %5$s; do ./%6$s certs renew "$name" 2>&1 || exit; done
-            %4$s
-            [ ! -d "$(patches_folder)" ] || options="$options --patches=$(patches_folder)"
             # Kubespray gives root a copy, whose certificate would end a year after the last but one upgrade.
             copied=
             ! cmp -s /etc/kubernetes/admin.conf /root/.kube/config || copied=yes
             # In our own process group: it shall not outlive the connection.
             case $(timeout --help 2>&1) in *--foreground*) stays=--foreground ;; *) stays= ;; esac
-            timeout $stays %2$d ./%3$s $options 2>&1
+            timeout $stays %2$d ./%3$s $options%4$s 2>&1
             code=$?
             if [ $code = 0 ] && [ -n "$copied" ]; then
               cat /etc/kubernetes/admin.conf >/root/.kube/config
@@ -273,7 +279,7 @@ public final class ControlPlaneUpgrade implements Work {
                     Shell.quote(UpgradeAction.folder(action.version())),
                     KUBEADM_LIMIT.toSeconds(),
                     command,
-                    KubeadmPatches.functions(),
+                    patches.map(folder -> " --patches=" + Shell.quote(folder)).orElse(""),
                     action.stacked() ? "etcd-server etcd-peer etcd-healthcheck-client" : "",
                     action.kubeadm()),
             LIMIT);

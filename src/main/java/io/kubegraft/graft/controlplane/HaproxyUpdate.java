@@ -1,8 +1,10 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.LoadedCopy;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.problem.Code;
@@ -20,7 +22,8 @@ public final class HaproxyUpdate implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(300);
-  private static final String RELOAD = Script.beside(HaproxyUpdate.class, "haproxy-reload.sh");
+  private static final String RELOAD =
+      OwnProcesses.functions() + Script.beside(HaproxyUpdate.class, "haproxy-reload.sh");
 
   private final Host host;
   private final HaproxyServers action;
@@ -33,12 +36,16 @@ public final class HaproxyUpdate implements Work {
   @Override
   public boolean check() {
     HaproxyConfig config = new HaproxyConfig(text());
-    return config.leadsTo(action.servers()) && isSeen(config) && missing(config).isEmpty();
+    return config.leadsTo(action.servers())
+        && !loaded().exists()
+        && isSeen(config)
+        && missing(config).isEmpty();
   }
 
   @Override
   public String act(Progress progress) {
     String old = text();
+    boolean wasLoaded = !loaded().exists();
     HaproxyConfig config = new HaproxyConfig(old);
     if (!config.isOfTheApi(action.known())) {
       throw new StepException(
@@ -53,10 +60,12 @@ public final class HaproxyUpdate implements Work {
     if (!config.leadsTo(action.servers())) {
       progress.at("writing haproxy.cfg");
       HostFile.backup(host, path());
+      loaded().keep();
       HostFile.fill(host, path(), config.leadingTo(action.servers(), action.known()));
     }
     progress.at("reloading haproxy");
-    reload(old);
+    reload(old, wasLoaded);
+    loaded().delete();
     progress.at("waiting until each API server answers through haproxy");
     new Waiting(REACH_LIMIT, PAUSE, progress)
         .until(
@@ -67,18 +76,26 @@ public final class HaproxyUpdate implements Work {
         + String.join(", ", action.servers().keySet().stream().sorted().toList());
   }
 
-  private void reload(String old) {
+  /// @param wasLoaded whether haproxy runs with the old text
+  private void reload(String old, boolean wasLoaded) {
     Output output = host.run("# reload haproxy\nset -- " + path() + "\n" + RELOAD, LIMIT);
     if (output.ok()) {
       return;
     }
     HostFile.fill(host, path(), old);
+    if (wasLoaded) {
+      loaded().delete();
+    }
     throw new StepException(
         Code.PROXY,
         host.name()
             + ": haproxy did not take up its new configuration; the old one was put back: "
             + output.tail(),
         Next.on(host.name(), "haproxy -c -f " + path()).thenApply());
+  }
+
+  private LoadedCopy loaded() {
+    return new LoadedCopy(host, path());
   }
 
   private String path() {

@@ -10,6 +10,8 @@ import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.join.Registration;
+import io.kubegraft.graft.step.KubeconfigFile;
+import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -18,6 +20,7 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.Kubeconfig;
 import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.observe.host.ModelProbe;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.problem.Code;
@@ -30,7 +33,6 @@ import io.kubegraft.view.run.Progress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,8 @@ import java.util.concurrent.TimeUnit;
 ///    the join is finished phase by phase and nothing is taken away. Does it not, then this host's
 ///    own files of that try go, and kubeadm begins anew; but never where the Node object says that
 ///    it is a finished control plane, or a node that is none of ours.
-/// 5. Done is who is ready on its own 127.0.0.1, while all the others still are.
+/// 5. Its static pods get the proxy variables that the donor's have ({@link ProxyVariables}).
+/// 6. Done is who is ready on its own 127.0.0.1, while all the others still are.
 ///
 /// `kubeadm init` and `kubeadm reset` do not occur here.
 public final class JoinControlPlaneNode implements Work {
@@ -140,6 +143,9 @@ public final class JoinControlPlaneNode implements Work {
                 .formatted(
                     server.getKey(), points.isEmpty() ? "nowhere" : points, server.getValue()));
       }
+      if (new KubeconfigFile(newcomer, server.getKey()).isRestartDue()) {
+        return Optional.of(server.getKey() + " was changed, and its reader not restarted");
+      }
     }
     Health ready = planes.readyOn(newcomer, found.port().get());
     return ready.isHealthy()
@@ -183,10 +189,17 @@ public final class JoinControlPlaneNode implements Work {
     // without it.
     newcomer.write(
         LEFT, config.withoutToken().getBytes(StandardCharsets.UTF_8), FileMode.root("640"));
+    ProxyVariables proxy = ProxyVariables.on(donor).alsoFor(action.address());
     progress.at("creating a bootstrap token");
     try (BootstrapToken token = BootstrapToken.create(api, action.nodeName())) {
-      try (JoinFile _ = JoinFile.write(newcomer, config.pullingNothing(), token)) {
-        KubeadmJoin kubeadm = new KubeadmJoin(newcomer, token);
+      try (ProxyVariables.Patches patches = proxy.asPatchesOn(newcomer, config.patches());
+          JoinFile _ =
+              JoinFile.write(
+                  newcomer,
+                  patches.folder().map(config::patchedFrom).orElse(config).pullingNothing(),
+                  token)) {
+        KubeadmJoin kubeadm =
+            new KubeadmJoin(newcomer, token, config.takesPatches() ? "" : proxy.exports());
         if (serves) {
           new BegunJoin(api, newcomer, action.nodeName(), arrival, kubeadm)
               .finish(look().joined(), config.criSocket(), progress);
@@ -312,7 +325,7 @@ public final class JoinControlPlaneNode implements Work {
                 Shell.quote(api.settings().certificatesDir()),
                 member.isPresent() ? ETCD_CERTIFICATES : ""),
         LIMIT);
-    ControlPlaneProcesses.end(newcomer, PROGRAMS);
+    Processes.end(newcomer, PROGRAMS);
     newcomer.must("systemctl enable kubelet.service 2>/dev/null || true", LIMIT);
     if (api.nodes().named(action.nodeName()).isPresent()) {
       api.nodes().delete(action.nodeName());
@@ -323,9 +336,10 @@ public final class JoinControlPlaneNode implements Work {
   static final String LOGS =
       "echo '%s'\n".formatted(KubeadmOutput.LOGS)
           + UnitLog.ofLastStart("kubelet", 10)
+          + OwnProcesses.functions()
           + """
           for program in etcd kube-apiserver; do
-            log=$(ls -t /var/log/pods/kube-system_$program-*/$program/*.log 2>/dev/null | head -n 1)
+            log=$(pod_logs $program | head -n 1)
             if [ -n "$log" ]; then echo "--- $program log:"; tail -n 10 "$log"; fi
           done
           """;
@@ -352,7 +366,6 @@ public final class JoinControlPlaneNode implements Work {
   /// Kubespray's siblings may point elsewhere. Who was pointed away from this host is started anew:
   /// it has read the file already.
   private void point() {
-    List<String> restart = new ArrayList<>();
     for (var wanted : wantedServers().entrySet()) {
       String path = wanted.getKey();
       Optional<byte[]> bytes = newcomer.read(path);
@@ -365,18 +378,14 @@ public final class JoinControlPlaneNode implements Work {
               .orElseThrow(() ->
                   new StepException(
                       Code.JOIN, newcomer.name() + ": " + path + " names no server", AGAIN));
-      if (pointed.equals(text)) {
-        continue;
+      KubeconfigFile file = new KubeconfigFile(newcomer, path);
+      boolean differs = !pointed.equals(text);
+      if (file.isRestartDue()
+          || (differs && !Kubeconfig.server(text).map(this::isOwn).orElse(false))) {
+        file.replace(pointed);
+      } else if (differs) {
+        newcomer.write(path, pointed.getBytes(StandardCharsets.UTF_8), newcomer.modeOf(path));
       }
-      newcomer.write(path, pointed.getBytes(StandardCharsets.UTF_8), newcomer.modeOf(path));
-      String name = path.substring(path.lastIndexOf('/') + 1).replace(".conf", "");
-      if (PROGRAMS.contains("kube-" + name)
-          && !Kubeconfig.server(text).map(this::isOwn).orElse(false)) {
-        restart.add("kube-" + name);
-      }
-    }
-    if (!restart.isEmpty()) {
-      ControlPlaneProcesses.end(newcomer, restart);
     }
   }
 

@@ -2,6 +2,7 @@ package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.ControlPlaneAction.KeepalivedPeers;
 import io.kubegraft.problem.Code;
@@ -15,7 +16,9 @@ import java.time.Duration;
 public final class KeepalivedUpdate implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String RELOAD =
-      Script.beside(KeepalivedUpdate.class, "keepalived-reload.sh");
+      "# reload keepalived\n"
+          + OwnProcesses.functions()
+          + Script.beside(KeepalivedUpdate.class, "keepalived-reload.sh");
 
   private final Host host;
   private final KeepalivedPeers action;

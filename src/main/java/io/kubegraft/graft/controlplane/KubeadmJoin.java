@@ -15,7 +15,8 @@ import java.time.Duration;
 /// {@link JoinFile}.
 ///
 /// @param token never shown
-record KubeadmJoin(Host host, BootstrapToken token) {
+/// @param exports lines of shell that give kubeadm variables; never shown
+record KubeadmJoin(Host host, BootstrapToken token, String exports) {
   /// kubeadm itself waits five minutes for a kubelet, and after that four for the control plane's
   /// components; it is ended only then, and before our own deadline, so that its words are there to
   /// be shown.
@@ -43,7 +44,7 @@ record KubeadmJoin(Host host, BootstrapToken token) {
             exit $code
             """
                 .formatted(
-                    RuntimeKind.functions(),
+                    RuntimeKind.functions() + exports,
                     KUBEADM_LIMIT.toSeconds(),
                     phase,
                     JoinFile.PATH,

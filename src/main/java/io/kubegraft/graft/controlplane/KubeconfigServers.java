@@ -1,5 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -13,7 +14,6 @@ import io.kubegraft.view.run.Progress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -23,12 +23,6 @@ import java.util.TreeMap;
 public final class KubeconfigServers implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Duration PAUSE = Duration.ofMillis(300);
-
-  private static final String KUBELETS = "/etc/kubernetes/kubelet.conf";
-  private static final Map<String, String> PODS =
-      Map.of(
-          "/etc/kubernetes/controller-manager.conf", "kube-controller-manager",
-          "/etc/kubernetes/scheduler.conf", "kube-scheduler");
 
   private final Host host;
   private final Kubeconfigs action;
@@ -41,8 +35,9 @@ public final class KubeconfigServers implements Work {
   @Override
   public boolean check() {
     return action.servers().entrySet().stream()
-        .allMatch(
-            each -> Kubeconfig.server(read(each.getKey())).equals(Optional.of(each.getValue())));
+        .allMatch(each ->
+            Kubeconfig.server(read(each.getKey())).equals(Optional.of(each.getValue()))
+                && !new KubeconfigFile(host, each.getKey()).isRestartDue());
   }
 
   @Override
@@ -51,51 +46,29 @@ public final class KubeconfigServers implements Work {
         .forEach((path, server) -> {
           progress.at("changing " + path);
           String text = read(path);
-          byte[] changed =
-              Kubeconfig.pointedTo(text, server).orElse(text).getBytes(StandardCharsets.UTF_8);
-          if (path.equals(KUBELETS)) {
-            changeKubelets(changed, progress);
-          } else {
-            host.write(path, changed, host.modeOf(path));
-            restart(path, progress);
-          }
+          change(
+              new KubeconfigFile(host, path),
+              Kubeconfig.pointedTo(text, server).orElse(text),
+              progress);
         });
     return action.servers().size() == 1
         ? "1 kubeconfig changed"
         : action.servers().size() + " kubeconfigs changed";
   }
 
-  /// File and restart in one script: the next run sees only the file, and would leave a kubelet
-  /// that was not restarted with its old server.
-  private void changeKubelets(byte[] changed, Progress progress) {
-    host.write(KUBELETS + ".kubegraft", changed, host.modeOf(KUBELETS));
-    progress.at("restarting the kubelet");
-    host.must(
-        """
-        # restart the kubelet with its new kubeconfig
-        trap '' HUP TERM
-        mv -f %1$s.kubegraft "$(readlink -f %1$s)" && systemctl restart kubelet.service
-        """
-            .formatted(KUBELETS),
-        LIMIT);
-  }
-
-  private void restart(String path, Progress progress) {
-    Optional.ofNullable(PODS.get(path))
-        .ifPresent(name -> {
-          progress.at("restarting " + name);
-          List<String> program = List.of(name);
-          List<String> old = Processes.running(host, program);
-          Processes.end(host, program);
-          new Waiting(LIMIT, PAUSE, progress)
-              .until(
-                  () ->
-                      old.containsAll(Processes.running(host, program))
-                          ? Optional.of(host.name() + ": " + name + " has not started again")
-                          : Optional.empty(),
-                  Code.NODE_FILE,
-                  Next.on(host.name(), "journalctl -u kubelet -n 30"));
-        });
+  private void change(KubeconfigFile file, String text, Progress progress) {
+    file.reader().ifPresent(name -> progress.at("restarting " + name));
+    file.replace(text);
+    file.pod()
+        .ifPresent(name ->
+            new Waiting(LIMIT, PAUSE, progress)
+                .until(
+                    () ->
+                        Processes.running(host, List.of(name)).isEmpty()
+                            ? Optional.of(host.name() + ": " + name + " has not started again")
+                            : Optional.empty(),
+                    Code.NODE_FILE,
+                    Next.on(host.name(), "journalctl -u kubelet -n 30")));
   }
 
   private String read(String path) {

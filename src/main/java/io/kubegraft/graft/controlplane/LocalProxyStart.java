@@ -94,7 +94,7 @@ public final class LocalProxyStart implements Work {
           throw new StepException(
               Code.PROXY,
               why,
-              Next.on(host.name(), "crictl logs $(crictl ps -q --name nginx-proxy)"));
+              Next.on(host.name(), "tail -n 30 /var/log/pods/kube-system_nginx-proxy-*/*/*.log"));
         });
   }
 }

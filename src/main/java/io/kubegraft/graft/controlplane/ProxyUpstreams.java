@@ -1,8 +1,11 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.LoadedCopy;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.OwnProcesses;
+import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateProxy;
@@ -32,6 +35,7 @@ public final class ProxyUpstreams implements Work {
   private final Host host;
   private final UpdateProxy action;
   private final ReachedServers reached;
+  private final LoadedCopy loaded;
 
   /// Not every node needs to have the same proxy.
   private final HaproxyUpdate haproxy;
@@ -39,6 +43,7 @@ public final class ProxyUpstreams implements Work {
   public ProxyUpstreams(Host host, UpdateProxy action) {
     this.host = host;
     this.action = action;
+    this.loaded = new LoadedCopy(host, Upstreams.PATH);
     this.reached = new ReachedServers(host, action.servers());
     this.haproxy =
         new HaproxyUpdate(
@@ -55,6 +60,7 @@ public final class ProxyUpstreams implements Work {
     }
     Upstreams upstreams = upstreams();
     return upstreams.leadTo(action.servers())
+        && !loaded.exists()
         && reached.missingThrough(upstreams.listens()).isEmpty();
   }
 
@@ -114,46 +120,17 @@ public final class ProxyUpstreams implements Work {
 
   private void write(String text) {
     HostFile.backup(host, Upstreams.PATH);
+    loaded.keep();
     host.write(Upstreams.PATH, text.getBytes(StandardCharsets.UTF_8), host.modeOf(Upstreams.PATH));
   }
 
-  /// The master is the one that sees this very file as its own; another nginx of this host (an
-  /// ingress, say) does not. Where none runs there is nothing to tell: whoever starts reads the
-  /// file as it is.
   private void reload() {
     host.must(
-        """
-        # reload nginx
-        conf=/etc/nginx/nginx.conf
-        workers() {
-          for s in $(grep -l "^PPid:[[:space:]]*$1\\$" /proc/[0-9]*/status 2>/dev/null); do
-            p=${s%/status}
-            case $(tr '\\0' ' ' <"$p/cmdline" 2>/dev/null) in
-              *"shutting down"*) ;;
-              "nginx: worker process"*) echo "${p#/proc/}" ;;
-            esac
-          done
-        }
-        for c in $(grep -l '^nginx: master process' /proc/[0-9]*/cmdline 2>/dev/null); do
-          m=${c%/cmdline}; m=${m#/proc/}
-          mine=$(stat -L -c %d:%i "/proc/$m/root$conf" 2>/dev/null) || continue
-          [ "$mine" = "$(stat -L -c %d:%i "$conf")" ] || continue
-          old=" $(workers "$m" | tr '\\n' ' ')"
-          kill -HUP "$m" || exit 1
-          n=0
-          while [ $n -lt 150 ]; do
-            new=$(workers "$m")
-            left=0
-            for w in $new; do case $old in *" $w "*) left=1 ;; esac; done
-            [ -n "$new" ] && [ $left = 0 ] && continue 2
-            n=$((n + 1)); sleep 0.1
-          done
-          echo "nginx (process $m) did not load the new $conf; see its log" >&2
-          exit 1
-        done
-        exit 0
-        """,
+        "# reload nginx\n"
+            + OwnProcesses.functions()
+            + Script.beside(ProxyUpstreams.class, "nginx-reload.sh"),
         LIMIT);
+    loaded.delete();
   }
 
   private void awaitReached(Upstreams upstreams, Progress progress) {
@@ -161,6 +138,6 @@ public final class ProxyUpstreams implements Work {
         .until(
             () -> reached.missingThrough(upstreams.listens()),
             Code.PROXY,
-            Next.on(host.name(), "crictl logs $(crictl ps -q --name nginx-proxy)"));
+            Next.on(host.name(), "tail -n 30 /var/log/pods/kube-system_nginx-proxy-*/*/*.log"));
   }
 }

@@ -26,6 +26,7 @@ public final class DataCopy implements Work {
         rm -rf "$d".before-recovery-*.part
         room_for $(($(du -sk "$d" | cut -f 1) + 2 * ROOM_LEAST)) "$(dirname "$d")" "a copy of $d"
       }
+      etcd_copy
       copy=$(head -n 1 "$mark" 2>/dev/null || :)
       # Without room for a copy etcd isn't even stopped.
       [ -n "$copy" ] && [ -d "$copy/member" ] || room

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.DiskRoom;
+import io.kubegraft.observe.host.EtcdKind;
 import io.kubegraft.plan.step.EtcdAction.Snapshot;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Code;
@@ -33,31 +34,13 @@ public final class EtcdSnapshot implements Work {
   private static final String TAKE =
       """
       umask 077
-      if [ -r "$env" ]; then
-        program=$(systemctl show -p ExecStart etcd.service 2>/dev/null | sed -n 's/.*path=\\([^ ;]*\\).*/\\1/p')
-        PATH=${program%/*}:/usr/local/bin:/opt/bin:$PATH
-        set -a
-        . "$env"
-      else
-        # kubeadm's own runs in a pod, with its tools beside it.
-        for p in /proc/[0-9]*; do
-          [ "$(cat "$p/comm" 2>/dev/null)" != etcd ] || PATH=$p/root/usr/local/bin:$PATH
-        done
-        flag() { sed -n "s/^.*--$1=//p" "$pod" | tr -d '"' | head -n 1; }
-        set -a
-        ETCD_TRUSTED_CA_FILE=$(flag trusted-ca-file)
-        ETCD_CERT_FILE=$(flag cert-file)
-        ETCD_KEY_FILE=$(flag key-file)
-      fi
-      : "${ETCDCTL_CACERT:=$ETCD_TRUSTED_CA_FILE}" "${ETCDCTL_CERT:=$ETCD_CERT_FILE}"
-      : "${ETCDCTL_KEY:=$ETCD_KEY_FILE}"
-      ETCDCTL_API=3
+      etcd_tools
+      etcd_client
       ETCDCTL_ENDPOINTS=$url
-      set +a
       field() { echo "$1" | sed -n "s/.*\\"$2\\":\\([0-9]*\\).*/\\1/p"; }
       ours() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*\\.db$' | sort -r; }
 
-      before=$(etcdctl endpoint status -w json)
+      before=$("$etcdctl" endpoint status -w json)
       was=$(field "$before" revision)
       bytes=$(field "$before" dbSize)
       if [ -z "$was" ] || [ -z "$bytes" ]; then
@@ -90,7 +73,7 @@ public final class EtcdSnapshot implements Work {
       trap 'if [ -n "$saving" ]; then kill "$saving" 2>/dev/null || :; wait "$saving" || :; fi; rm -f "$t" "$t.part"' EXIT
       trap 'exit 143' TERM HUP INT
       # No `timeout` in between: told to end while it starts the command, it would leave that running.
-      etcdctl snapshot save "$t" >/dev/null &
+      "$etcdctl" snapshot save "$t" >/dev/null &
       saving=$!
       end=$(($(date +%s) + 500))
       while kill -0 "$saving" 2>/dev/null; do
@@ -108,8 +91,8 @@ public final class EtcdSnapshot implements Work {
       chmod 600 "$t"
       size=$(stat -c %s "$t")
       echo "size $size"
-      if command -v etcdutl >/dev/null 2>&1; then tool=etcdutl; else tool=etcdctl; fi
-      status=$(env -u ETCDCTL_ENDPOINTS $tool snapshot status "$t" -w json)
+      tool=${etcdutl:-$etcdctl}
+      status=$(env -u ETCDCTL_ENDPOINTS "$tool" snapshot status "$t" -w json)
       # etcdctl of 3.6 and newer prints a help text in its place, and is content.
       case $status in
         '{'*) echo "status $status" ;;
@@ -149,14 +132,13 @@ public final class EtcdSnapshot implements Work {
     progress.at("taking the snapshot");
     Output output =
         host.run(
-            "# take a snapshot of etcd\nset -eu\nfolder=%s\nenv=%s\npod=%s\nurl=%s\nkeep=%d\n"
+            "# take a snapshot of etcd\nset -eu\nfolder=%s\nurl=%s\nkeep=%d\n"
                     .formatted(
                         Shell.quote(action.folder()),
-                        Shell.quote(EtcdEnv.PATH),
-                        Shell.quote(EtcdEnv.POD),
                         Shell.quote(action.clientUrl()),
                         Math.max(1, action.keep()))
                 + DiskRoom.functions()
+                + EtcdKind.functions()
                 + TAKE,
             LIMIT);
     Map<String, String> told = new HashMap<>();

@@ -28,8 +28,8 @@ public final class LoneMember implements Work {
   private static final String FORCE =
       """
       # Whoever is stopped while it does this goes on with the same the next time.
+      etcd_copy
       etcd_stop
-      program=$(etcd_program)
       port() { echo "$1" | sed -e 's/,.*//' -e 's/.*://' -e 's#/.*##'; }
       scheme() { echo "${1%%:*}"; }
       client=$(scheme "$ETCDCTL_ENDPOINTS")://127.0.0.1:$(port "$ETCDCTL_ENDPOINTS")
@@ -55,7 +55,7 @@ public final class LoneMember implements Work {
       trap 'ended; rm -f "$log"' EXIT
       trap 'exit 143' TERM HUP INT
       end=$(($(date +%s) + seconds))
-      until ETCDCTL_ENDPOINTS=$client timeout -k 2 6 etcdctl --command-timeout=4s endpoint health >/dev/null 2>&1; do
+      until ETCDCTL_ENDPOINTS=$client timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint health >/dev/null 2>&1; do
         if ! kill -0 "$pid" 2>/dev/null || [ "$(date +%s)" -ge "$end" ]; then
           tail -n 12 "$log" >&2
           exit 1
@@ -70,15 +70,15 @@ public final class LoneMember implements Work {
       """
       etcd_start
       n=0
-      until timeout -k 2 6 etcdctl --command-timeout=4s endpoint health >/dev/null 2>&1; do
+      until timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint health >/dev/null 2>&1; do
         n=$((n + 1))
         [ $n -lt 200 ] || { echo "etcd does not answer" >&2; exit 1; }
         sleep 0.3
       done
       # ID, status, name, peer URLs, client URLs, whether it is a learner. The voter is this member itself, whatever
       # its peer URLs are.
-      etcdctl member list -w simple | while read -r line; do
-        case $line in *', true') etcdctl member remove "${line%%,*}" </dev/null ;; esac
+      "$etcdctl" member list -w simple | while read -r line; do
+        case $line in *', true') "$etcdctl" member remove "${line%%,*}" </dev/null ;; esac
       done >/dev/null
       # From here on this is the cluster, and no data that a recovery is still changing.
       rm -rf "$mark" "$etcd_copied"

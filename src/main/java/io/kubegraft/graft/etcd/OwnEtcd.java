@@ -23,19 +23,7 @@ final class OwnEtcd {
 
   /// What etcd's tools and etcd itself need to know there.
   private static final String PRELUDE =
-      "set -eu\n"
-          + EtcdKind.functions()
-          + """
-          program=$(etcd_program)
-          PATH=${program%/*}:/usr/local/bin:/opt/bin:$PATH
-          set -a
-          eval "$(etcd_settings)"
-          : "${ETCDCTL_CACERT:=$ETCD_TRUSTED_CA_FILE}" "${ETCDCTL_CERT:=$ETCD_CERT_FILE}"
-          : "${ETCDCTL_KEY:=$ETCD_KEY_FILE}"
-          ETCDCTL_API=3
-          ETCDCTL_ENDPOINTS=${ETCD_ADVERTISE_CLIENT_URLS%%,*}
-          set +a
-          """;
+      "set -eu\n" + EtcdKind.functions() + "etcd_tools\netcd_client\n";
 
   private final Host host;
 
@@ -86,11 +74,11 @@ final class OwnEtcd {
                 "ask the etcd member",
                 """
                 etcd_runs || exit 0
-                said=$(timeout -k 2 6 etcdctl --command-timeout=4s endpoint status -w json 2>/dev/null) || exit 0
+                said=$(timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint status -w json 2>/dev/null) || exit 0
                 echo "$said"
                 # Without a leader nobody confirms the list, and asking for it takes as long as it may.
                 case $said in *'"leader":'*) ;; *) exit 0 ;; esac
-                timeout -k 2 6 etcdctl --command-timeout=4s member list -w json 2>/dev/null || :
+                timeout -k 2 6 "$etcdctl" --command-timeout=4s member list -w json 2>/dev/null || :
                 """,
                 LIMIT)
             .stdout();

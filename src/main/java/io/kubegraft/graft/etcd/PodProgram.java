@@ -1,13 +1,12 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.NeededImages;
-import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Companion;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
@@ -26,7 +25,6 @@ final class PodProgram implements MemberProgram {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern IMAGE = Pattern.compile("(?m)^([ -]+image: *)\\S+$");
 
-  /// A kubelet begins a file for each start.
   private static final String LOGS = "/var/log/pods/kube-system_etcd-*/etcd/*.log";
 
   /// The first may find a port or the database still held by the old one.
@@ -93,8 +91,12 @@ final class PodProgram implements MemberProgram {
     return started.size() < STARTS ? Optional.empty() : Optional.of("it ends after each start");
   }
 
+  /// A kubelet begins a file for each start.
   private Set<String> logs() {
-    return host.run("ls -d " + LOGS, LIMIT).stdout().lines().collect(Collectors.toSet());
+    return host.run("# list the logs of etcd\n" + OwnProcesses.functions() + "pod_logs etcd", LIMIT)
+        .stdout()
+        .lines()
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -108,19 +110,13 @@ final class PodProgram implements MemberProgram {
   }
 
   private void restart(String manifest) {
-    // etcd's own are in a folder in that of the cluster.
-    String keys =
-        EtcdEnv.ofPod(manifest)
-            .value("ETCD_CERT_FILE")
-            .map(path -> path.replaceFirst("/[^/]*/[^/]*$", ""))
-            .orElseThrow(() -> failure(EtcdEnv.POD + " has no --cert-file"));
     earlier = logs();
     started.clear();
     write(NEXT, manifest);
-    write(SCRIPT, Processes.FIND + Script.beside(PodProgram.class, "pod-restart.sh"));
+    write(SCRIPT, OwnProcesses.functions() + Script.beside(PodProgram.class, "pod-restart.sh"));
     host.must(
-        "systemd-run --quiet --wait --collect --unit kubegraft-etcd /bin/sh %s %s %s"
-            .formatted(SCRIPT, NEXT, Shell.quote(keys)),
+        "systemd-run --quiet --wait --collect --unit kubegraft-etcd /bin/sh %s %s"
+            .formatted(SCRIPT, NEXT),
         LIMIT);
   }
 
@@ -138,10 +134,12 @@ final class PodProgram implements MemberProgram {
     return host.must(
         // A flag that it does not know stands first, above a long help.
         """
-        log=$(ls -t %s | while read -r f; do [ ! -s "$f" ] || echo "$f"; done | head -n 1)
+        # read the log of etcd
+        %s
+        log=$(pod_logs etcd | while read -r f; do [ ! -s "$f" ] || echo "$f"; done | head -n 1)
         { grep -m 2 -E '"level":"(fatal|panic)"|flag provided' "$log"; tail -n 5 "$log"; } | uniq
         """
-            .formatted(LOGS),
+            .formatted(OwnProcesses.functions()),
         LIMIT);
   }
 

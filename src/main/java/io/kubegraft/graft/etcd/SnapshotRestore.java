@@ -19,7 +19,8 @@ public final class SnapshotRestore implements Work {
 
   private static final String RESTORE =
       """
-      if command -v etcdutl >/dev/null 2>&1; then tool=etcdutl; else tool=etcdctl; fi
+      etcd_copy
+      tool=${etcdutl:-$etcdctl}
       new=$d/.kubegraft-restored
       [ -d "$d" ] || install -d -m 700 "$d"
       owner=$(stat -c %u:%g "$d")
@@ -28,10 +29,10 @@ public final class SnapshotRestore implements Work {
       trap 'rm -rf "$new"' EXIT
       trap 'exit 143' TERM HUP INT
       jump=
-      case $($tool snapshot restore --help 2>&1) in
+      case $("$tool" snapshot restore --help 2>&1) in
         *--bump-revision*) jump='--bump-revision 1000000000 --mark-compacted' ;;
       esac
-      env -u ETCDCTL_ENDPOINTS $tool snapshot restore "$snapshot" --name "$name" \\
+      env -u ETCDCTL_ENDPOINTS "$tool" snapshot restore "$snapshot" --name "$name" \\
         --initial-cluster "$name=$peerurl" --initial-advertise-peer-urls "$peerurl" \\
         --initial-cluster-token "recovered-$(date -u +%s)" --data-dir "$new" $jump >&2
       [ -d "$new/member/wal" ]

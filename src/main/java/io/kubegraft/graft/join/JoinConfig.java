@@ -126,11 +126,7 @@ public final class JoinConfig {
   /// ignore its check of the images still has it pull them, for minutes where a registry doesn't
   /// answer. Only for the join itself; v1beta2 has no word for it.
   public JoinConfig pullingNothing() {
-    boolean hasPolicy =
-        KubeadmApi.of(String.valueOf(root.get("apiVersion")))
-            .filter(KubeadmApi::hasPatches)
-            .isPresent();
-    if (!hasPolicy) {
+    if (!takesPatches()) {
       return this;
     }
     Map<String, Object> registration = map(root.get("nodeRegistration"));
@@ -138,6 +134,25 @@ public final class JoinConfig {
     Map<String, Object> pulling = new LinkedHashMap<>(root);
     pulling.put("nodeRegistration", registration);
     return new JoinConfig(pulling, endpoint, caPin);
+  }
+
+  /// From v1beta3 on.
+  public boolean takesPatches() {
+    return KubeadmApi.of(String.valueOf(root.get("apiVersion")))
+        .filter(KubeadmApi::hasPatches)
+        .isPresent();
+  }
+
+  /// The folder of kubeadm's patches, if it names one.
+  public Optional<String> patches() {
+    return Optional.ofNullable(map(root.get("patches")).get("directory")).map(String::valueOf);
+  }
+
+  /// The same with another folder of patches, if it {@link #takesPatches}.
+  public JoinConfig patchedFrom(String folder) {
+    Map<String, Object> patched = new LinkedHashMap<>(root);
+    patched.put("patches", Map.of("directory", folder));
+    return takesPatches() ? new JoinConfig(patched, endpoint, caPin) : this;
   }
 
   public Optional<String> criSocket() {

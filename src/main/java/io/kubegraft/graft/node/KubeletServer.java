@@ -2,6 +2,7 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Health;
 import io.kubegraft.graft.join.Registration;
+import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -11,7 +12,6 @@ import io.kubegraft.plan.node.KubeletEnv;
 import io.kubegraft.plan.step.Action.FollowSiblings;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,7 +41,9 @@ public final class KubeletServer implements Work {
   @Override
   public boolean check() {
     KubeletEnv env = env();
-    return read(CONF).equals(pointed(read(CONF))) && env.text().equals(settled(env));
+    return read(CONF).equals(pointed(read(CONF)))
+        && env.text().equals(settled(env))
+        && !new KubeconfigFile(newcomer, CONF).isRestartDue();
   }
 
   @Override
@@ -50,11 +52,10 @@ public final class KubeletServer implements Work {
     awaitLocalProxy(progress);
     progress.at("waiting for a pod network in /etc/cni/net.d");
     awaitPodNetwork();
-    newcomer.write(CONF, bytes(pointed(read(CONF))), FileMode.root("600"));
     KubeletEnv env = env();
     newcomer.write(env.path(), bytes(settled(env)), newcomer.modeOf(env.path()));
     progress.at("restarting the kubelet");
-    newcomer.must("systemctl restart kubelet.service", LIMIT);
+    new KubeconfigFile(newcomer, CONF).replace(pointed(read(CONF)));
     return "kubelet uses " + action.server();
   }
 

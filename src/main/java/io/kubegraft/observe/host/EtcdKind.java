@@ -6,6 +6,6 @@ public final class EtcdKind {
   private EtcdKind() {}
 
   public static String functions() {
-    return Script.named("etcd-kind.sh");
+    return OwnProcesses.functions() + RuntimeKind.functions() + Script.named("etcd-kind.sh");
   }
 }

@@ -28,6 +28,7 @@ public final class KubeletProbe {
         host.must(
             "# read how the kubelet is started\n"
                 + Script.named("owners.sh")
+                + OwnProcesses.functions()
                 + RuntimeKind.functions()
                 + Script.named("kubelet.sh"),
             LIMIT));

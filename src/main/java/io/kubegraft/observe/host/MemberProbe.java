@@ -17,7 +17,7 @@ public final class MemberProbe {
         host.must(
                 "# read how etcd is installed\n"
                     + Script.named("owners.sh")
-                    + Script.named("etcd-kind.sh")
+                    + EtcdKind.functions()
                     + Script.named("member.sh"),
                 LIMIT)
             .lines()

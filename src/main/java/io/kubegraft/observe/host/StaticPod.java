@@ -47,7 +47,11 @@ final class StaticPod {
 
   private static List<String> others(Map<?, ?> spec, Map<?, ?> container) {
     List<String> others = new ArrayList<>();
-    list(container.get("env")).forEach(each -> others.add("env " + map(each).get("name")));
+    list(container.get("env")).stream()
+        .map(each -> String.valueOf(map(each).get("name")))
+        // A new control plane gets these.
+        .filter(name -> !Component.isProxyVariable(name))
+        .forEach(name -> others.add("env " + name));
     if (!list(spec.get("hostAliases")).isEmpty()) {
       others.add("hostAliases");
     }

@@ -3,20 +3,29 @@ package io.kubegraft.plan.etcd;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 
 /// What people are told to type about etcd, by how this cluster runs it: as a service, or in
 /// kubeadm's pods, where its tools are in the pod, too.
 public record EtcdCommands(ClusterState state) {
+  /// The newest container of the static pod. Only a static pod's UID has no dashes, so a workload
+  /// of the same name is not taken.
+  private static final String CONTAINER =
+      "for u in $(ls -t /var/log/pods | sed -nE \"s/^kube-system_etcd-.*_([0-9a-f]+)$/\\1/p\");"
+          + " do crictl ps %s --name ^etcd$ --label io.kubernetes.pod.uid=$u; done | head -n 1";
+
   /// @param host on which a member is
   public Next ctl(String host, String arguments) {
     return EtcdHosts.isExternal(state)
         ? Next.etcdctl(host, arguments)
         : Next.on(
             host,
-            "cd %s/etcd; export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=ca.crt"
-                    .formatted(state.settings().certificatesDir())
-                + " ETCDCTL_CERT=healthcheck-client.crt ETCDCTL_KEY=healthcheck-client.key"
-                + " PATH=$PATH:/proc/$(pgrep -xo etcd)/root/usr/local/bin; etcdctl "
+            "c=$(%s); d=%s/etcd;"
+                    .formatted(
+                        CONTAINER.formatted("-q"), Shell.word(state.settings().certificatesDir()))
+                + " etcdctl() { crictl exec $c etcdctl --cacert $d/ca.crt"
+                + " --cert $d/healthcheck-client.crt --key $d/healthcheck-client.key \"$@\"; };"
+                + " etcdctl "
                 + arguments);
   }
 
@@ -30,7 +39,7 @@ public record EtcdCommands(ClusterState state) {
         host,
         EtcdHosts.isExternal(state)
             ? "systemctl status etcd --no-pager"
-            : "crictl logs --tail 50 $(crictl ps -aq --name etcd | head -n 1)");
+            : "crictl logs --tail 50 $(" + CONTAINER.formatted("-aq") + ")");
   }
 
   public Next start(String host) {

@@ -1,17 +1,9 @@
-# shellcheck shell=sh disable=SC2013
-# Has each haproxy of this host that reads $1, in a container or not, check it and take it up. No connection breaks:
+# shellcheck shell=sh
+# Has this host's haproxy, the service or the static pod, that reads $1 check it and take it up. No connection breaks:
 # its master starts new workers, and the old ones end with their last client. Exit 3: it refuses the file.
 set -u
 conf=$1
 command_of() { tr '\0' ' ' <"/proc/$1/cmdline" 2>/dev/null; }
-is_haproxy() { case $(command_of "$1") in 'haproxy '* | *'/haproxy '*) ;; *) return 1 ;; esac; }
-parent() { sed -n 's/^PPid:[[:space:]]*//p' "/proc/$1/status" 2>/dev/null; }
-workers() {
-  for s in $(grep -l "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status 2>/dev/null); do
-    p=${s%/status}
-    echo "${p#/proc/}"
-  done
-}
 # Where that process sees the file.
 place() {
   tr '\0' '\n' <"/proc/$1/cmdline" | sed -n '/^-f$/{n;p;}' | while read -r f; do
@@ -23,11 +15,7 @@ place() {
 }
 
 found=
-for c in $(grep -l haproxy /proc/[0-9]*/cmdline 2>/dev/null); do
-  m=${c%/cmdline}
-  m=${m#/proc/}
-  is_haproxy "$m" || continue
-  ! is_haproxy "$(parent "$m")" || continue
+for m in $(main_processes haproxy); do
   f=$(place "$m")
   [ -n "$f" ] || continue
   found=yes
@@ -42,11 +30,11 @@ for c in $(grep -l haproxy /proc/[0-9]*/cmdline 2>/dev/null); do
       }
       ;;
   esac
-  old=" $(workers "$m" | tr '\n' ' ')"
+  old=" $(children "$m" | tr '\n' ' ')"
   kill -USR2 "$m" || exit 1
   n=0
   while [ $n -lt 150 ]; do
-    for w in $(workers "$m"); do
+    for w in $(children "$m"); do
       case $old in *" $w "*) ;; *) continue 3 ;; esac
     done
     n=$((n + 1))
@@ -56,7 +44,7 @@ for c in $(grep -l haproxy /proc/[0-9]*/cmdline 2>/dev/null); do
   exit 1
 done
 [ -n "$found" ] || {
-  echo "no haproxy runs that reads $conf" >&2
+  echo "neither haproxy.service nor a static pod haproxy runs that reads $conf" >&2
   exit 4
 }
 exit 0

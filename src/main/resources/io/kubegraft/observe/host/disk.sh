@@ -2,15 +2,17 @@
 # fact a line. Of certificate files only the certificate is printed, never a key.
 set -u
 fact() { echo "$1 $2"; }
+# The file as its program has loaded it: a run may have been killed between a change and the restart.
+loaded() { if [ -r "$1.kubegraft-loaded" ]; then cat "$1.kubegraft-loaded"; else cat "$1"; fi; }
 
 if [ -r /etc/nginx/nginx.conf ]; then
-  sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}\([^;{[:space:]]*:[0-9]\{1,\}\)[^;{]*;.*/upstream \1/p' \
-    /etc/nginx/nginx.conf
+  loaded /etc/nginx/nginx.conf |
+    sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}\([^;{[:space:]]*:[0-9]\{1,\}\)[^;{]*;.*/upstream \1/p'
 fi
 
 for f in /etc/kubernetes/*.conf /root/.kube/config; do
   [ -r "$f" ] || continue
-  url=$(sed -n 's/^[[:space:]]*server:[[:space:]]*"\{0,1\}\([^"[:space:]]*\).*/\1/p' "$f" | head -n 1)
+  url=$(loaded "$f" | sed -n 's/^[[:space:]]*server:[[:space:]]*"\{0,1\}\([^"[:space:]]*\).*/\1/p' | head -n 1)
   [ -z "$url" ] || fact kubeconfig "$f $url"
 done
 

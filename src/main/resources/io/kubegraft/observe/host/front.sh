@@ -25,6 +25,8 @@ front() {
     fi
     echo "front $program"
     if [ $program = haproxy ]; then
+      # A run was killed between a change and the reload.
+      [ ! -r "$conf.kubegraft-loaded" ] || conf=$conf.kubegraft-loaded
       sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}[^[:space:]]*[[:space:]]\{1,\}\([^[:space:]]*:[0-9]\{1,\}\).*/balances \1/p' "$conf"
       continue
     fi

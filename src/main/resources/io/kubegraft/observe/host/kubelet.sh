@@ -1,6 +1,6 @@
 # How this host's kubelet is started, and what another one would find here. Prints one fact a line.
 set -u
-pid=$(systemctl show -p MainPID kubelet.service 2>/dev/null | sed 's/.*=//')
+pid=$(unit_process kubelet)
 program=$(kubelet_program)
 echo "program $program"
 echo "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/owner \1/p' | head -n 1

@@ -14,7 +14,7 @@ elif [ -e /etc/etcd-events.env ]; then
 else
   readlink -f "$program" | owners | sed -n 's/^owns \([^ ]*\) .*/foreign is from the package \1/p'
 fi
-pid=$(systemctl show -p MainPID etcd.service 2>/dev/null | sed 's/.*=//')
+pid=$(unit_process etcd)
 if cat /etc/etcd.env "/proc/${pid:-0}/environ" 2>/dev/null | tr '\0' '\n' | grep -q '^ETCD_ENABLE_V2=["'\'']\{0,1\}[Tt1]'; then
   echo v2
 fi

@@ -16,10 +16,13 @@ if [ ! -r /etc/etcd.env ] && ! etcd_is_pod; then echo end; exit 0; fi
 value() {
   etcd_settings | sed -n "s/^$1=//p" | tail -n 1 | sed -e 's/^"\(.*\)"$/\1/' -e "s/^'\(.*\)'\$/\1/"
 }
-program=$(etcd_program)
+copy=
+trap 'rm -f "$copy"; etcd_unmount' EXIT
+trap 'exit 143' TERM HUP INT
+etcd_mount
+etcd_tools
 # Kubespray's docker deployment puts a script there that runs a container.
 [ "$(head -c 2 "$program" 2>/dev/null)" != '#!' ] || fact kind "by a script, $program"
-PATH=${program%/*}:/usr/local/bin:/opt/bin:$PATH
 # What is beside a link is not beside the data.
 data=$(value ETCD_DATA_DIR)
 data=$(readlink -f "$data" 2>/dev/null || echo "$data")
@@ -35,11 +38,9 @@ cas=$(dirname "$(value ETCD_TRUSTED_CA_FILE)")
 if [ -e "$cas/ca-key.pem" ] || [ -e "$cas/ca.key" ]; then fact signs yes; fi
 
 # What opens a snapshot: etcdctl did until 3.5, and prints a help text since.
-opens=
-if command -v etcdutl >/dev/null 2>&1; then
-  opens=etcdutl
-elif etcdctl version 2>/dev/null | grep -q 'version: 3\.[0-5]\.'; then
-  opens=etcdctl
+opens=$etcdutl
+if [ -z "$opens" ] && "$etcdctl" version 2>/dev/null | grep -q 'version: 3\.[0-5]\.'; then
+  opens=$etcdctl
 fi
 fact tool "$opens"
 ETCDCTL_API=3
@@ -64,15 +65,10 @@ if [ -d "${wal:-$data/member/wal}" ] && [ -e "$data/member/snap/db" ]; then
   [ ! -d "$(head -n 1 "$data.recovering" 2>/dev/null)" ] || room=$((room + size + 1))
   fact room "$room"
   said=$(
-    set -a
-    eval "$(etcd_settings)"
-    : "${ETCDCTL_CACERT:=$ETCD_TRUSTED_CA_FILE}" "${ETCDCTL_CERT:=$ETCD_CERT_FILE}"
-    : "${ETCDCTL_KEY:=$ETCD_KEY_FILE}"
-    ETCDCTL_ENDPOINTS=$(value ETCD_ADVERTISE_CLIENT_URLS)
-    set +a
-    bounded 6 etcdctl --command-timeout=4s endpoint status -w json 2>/dev/null
+    etcd_client
+    bounded 6 "$etcdctl" --command-timeout=4s endpoint status -w json 2>/dev/null
     # Whether there is any key at all. Its name is printed to nobody.
-    if key=$(bounded 6 etcdctl --command-timeout=4s get '' --prefix --limit=1 --keys-only --consistency=s 2>/dev/null) &&
+    if key=$(bounded 6 "$etcdctl" --command-timeout=4s get '' --prefix --limit=1 --keys-only --consistency=s 2>/dev/null) &&
       [ -z "$key" ]; then
       echo blank
     fi
@@ -90,8 +86,6 @@ if [ -d "${wal:-$data/member/wal}" ] && [ -e "$data/member/snap/db" ]; then
         # Of a look that was killed.
         find "$(dirname "$data")" -maxdepth 1 -name '.kubegraft-look.*' -mmin +60 -exec rm -f {} +
         copy=$(mktemp "$(dirname "$data")/.kubegraft-look.XXXXXX")
-        trap 'rm -f "$copy"' EXIT
-        trap 'exit 143' TERM HUP INT
         cp "$data/member/snap/db" "$copy" 2>/dev/null && fact disk "$(status 60 "$copy")"
         rm -f "$copy"
       fi

@@ -11,6 +11,10 @@ kubeadm_program() {
   if [ -x "${beside%/*}/kubeadm" ]; then echo "${beside%/*}/kubeadm"; else echo kubeadm; fi
 }
 containerd_program() { unit_program containerd.service; }
+ctr_program() {
+  beside=$(containerd_program)
+  if [ -x "${beside%/*}/ctr" ]; then echo "${beside%/*}/ctr"; else command -v ctr || echo ctr; fi
+}
 containerd_config() {
   named=$(systemctl cat containerd.service 2>/dev/null | sed -n 's/^ExecStart=.* \(--config\|-c\)[ =]\(\/[^ ]*\).*/\2/p' | tail -n 1)
   echo "${named:-/etc/containerd/config.toml}"

@@ -57,6 +57,9 @@ class AddressReleaseTest {
     try (TlsDoor doors = new TlsDoor(keys)) {
       doors.pair("other", "IP:127.0.0.1");
       host.port("10.0.0.100", 8443, doors.open("other"));
+      host.process(7, "/kube-vip", "manager");
+      host.workload(8, "/kube-vip", "manager");
+      host.workload(9, "/usr/sbin/keepalived");
       assertThat(release().check()).isFalse();
 
       assertThat(release().act((_, _, _) -> {})).isEqualTo("another control plane has the address");
@@ -67,6 +70,9 @@ class AddressReleaseTest {
         .isEqualTo("disable --now keepalived.service\ndisable --now haproxy.service\n");
     assertThat(host.text(HaproxyConfig.PATH + ".removed")).isEqualTo(BALANCES);
     assertThat(host.has("/etc/kubernetes/manifests/kube-vip.yaml")).isFalse();
+    assertThat(List.of("/proc/7", "/proc/8", "/proc/9"))
+        .filteredOn(host::has)
+        .containsExactly("/proc/8", "/proc/9");
   }
 
   @Test

@@ -127,9 +127,11 @@ class ApiServerUpdateTest extends AgainstFakeApi {
          "spec": {"nodeName": "node1", "containers": []}, "status": {}}
         """);
     host.process(4242, "kube-apiserver", "--etcd-servers=" + ONE, "--secure-port=6443");
-    host.inPod(4242, "pod4242");
     host.listens(4242, 6443);
-    host.tool("kubelet", "echo Kubernetes v1.22.17");
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.22.17");
+    // The first in PATH is an older one, which no unit starts.
+    host.tool("kubelet", "echo Kubernetes v1.20.2");
+    host.tool("systemctl", "echo ExecStart=/usr/local/bin/kubelet-of-the-unit");
     String seen = host.text(ApiServerManifest.PATH);
     kubelet = Thread.ofVirtual().start(() -> keepRunning(seen));
   }
@@ -165,15 +167,14 @@ class ApiServerUpdateTest extends AgainstFakeApi {
         }
         Thread.sleep(300);
         if (!podStays.get()) {
-          host.noPod("pod" + process);
+          host.noPod(RootedHost.staticPod(process));
         }
-        if (host.text("/usr/local/bin/kubelet").contains("v1.35")) {
+        if (host.text("/usr/local/bin/kubelet-of-the-unit").contains("v1.35")) {
           text = whatIsStarted(text, Instant.now().plus(notedAfter));
           seen = text;
         }
         String flag = new ApiServerManifest("", text).required("etcd-servers");
         process++;
-        host.inPod(process, "pod" + process);
         host.process(process, "/usr/bin/kube-apiserver", "--etcd-servers=" + flag);
         if (flag.contains(CRASHES)) {
           host.noProcess(process);
@@ -333,7 +334,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   @Test
   void aNewPodThatTheKubeletWouldPutOffIsWrittenAgainWhenTheOldOneIsGone() {
     String before = host.text(ApiServerManifest.PATH);
-    host.tool("kubelet", "echo Kubernetes v1.35.4");
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
     work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
     assertThat(putOff).containsExactly(false);
     assertThat(manifests)
@@ -347,7 +348,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   @Test
   void aKubeletThatTakesNoteOfThePodsEndLaterIsToldAgain() {
     String before = host.text(ApiServerManifest.PATH);
-    host.tool("kubelet", "echo Kubernetes v1.35.4");
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
     notedAfter = Duration.ofMillis(1300);
     work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
     assertThat(putOff).containsExactly(false);
@@ -381,7 +382,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   @Test
   void anOldPodThatStaysIsLeftToTheKubelet() {
     String before = host.text(ApiServerManifest.PATH);
-    host.tool("kubelet", "echo Kubernetes v1.35.4");
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
     podStays.set(true);
     work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
     assertThat(putOff).containsExactly(true);

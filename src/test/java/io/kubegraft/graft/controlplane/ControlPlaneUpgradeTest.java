@@ -97,6 +97,27 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
   }
 
   @Test
+  void thePodsKeepTheirOwnProxyVariablesAndTheHostsPatches() {
+    host.file("/etc/kubernetes/patches/kube-scheduler.yaml", "the host's own");
+    host.file(
+        "/etc/kubernetes/manifests/kube-controller-manager.yaml",
+        "spec: {containers: [{name: kube-controller-manager, env: [{name: https_proxy, value: its}]}]}");
+    host.tool(
+        "timeout",
+        "case $1 in --help) exit ;; esac; grep -r . /run/kubegraft-patches >/run/patches; shift; exec \"$@\"");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/called"))
+        .contains("--patches=" + host.path("/run/kubegraft-patches"));
+    assertThat(host.text("/run/patches").lines())
+        .hasSize(2)
+        .anyMatch(line -> line.endsWith("/kube-scheduler.yaml:the host's own"))
+        .anyMatch(line -> line.matches(".*/kube-controller-manager.*https_proxy.*its.*"));
+    assertThat(host.has("/run/kubegraft-patches")).isFalse();
+  }
+
+  @Test
   void kubeProxyIsNeverNewerThanAnApiServer() {
     runs("cp-2", OLD);
 

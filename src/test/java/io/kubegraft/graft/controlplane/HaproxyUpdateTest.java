@@ -63,6 +63,7 @@ class HaproxyUpdateTest {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("log").toFile())
             .start();
+    host.tool("systemctl", "[ \"$4\" != haproxy.service ] || echo MainPID=" + haproxy.pid());
     Awaitility.await("haproxy answers")
         .atMost(Duration.ofSeconds(10))
         .until(() -> update(Map.of("k8s-node1", first)).check());
@@ -94,6 +95,20 @@ class HaproxyUpdateTest {
     both.verify((_, _, _) -> {});
 
     assertThat(haproxy.isAlive()).isTrue();
+  }
+
+  @Test
+  void aReloadThatAKilledRunHasLeftIsSeenByTheNextPlan() {
+    host.file("/etc/kubernetes/manifests/haproxy.yml", "");
+    HaproxyUpdate both = update(Map.of("k8s-node1", first, "k8s-node2", second));
+    assertThatThrownBy(() -> both.act(KubeconfigServersTest.killedAt("reloading")))
+        .hasMessage("killed");
+
+    assertThat(host.text(HaproxyConfig.PATH)).contains(second);
+    assertThat(KubeconfigServersTest.probed(host).upstreams()).containsExactly(first);
+
+    both.act((_, _, _) -> {});
+    assertThat(KubeconfigServersTest.probed(host).upstreams()).containsExactly(first, second);
   }
 
   @Test

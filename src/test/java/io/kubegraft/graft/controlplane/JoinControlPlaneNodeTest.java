@@ -210,6 +210,7 @@ class JoinControlPlaneNodeTest extends AgainstFakeApi {
         "$@" || exit
         for p in 41:kube-controller-manager 42:kube-scheduler; do
           mkdir -p /proc/${p%:*}
+          printf '0::/kubepods/pod%032d/c\\n' "${p%:*}" >"/proc/${p%:*}/cgroup"
           printf '%s\\0' "${p#*:}" --x >"/proc/${p%:*}/cmdline"
         done
         """);
@@ -223,6 +224,26 @@ class JoinControlPlaneNodeTest extends AgainstFakeApi {
     assertThat(newcomer.has("/proc/41")).as("it asked another host's API server").isFalse();
     assertThat(newcomer.has("/proc/42")).as("it asks its own host's").isTrue();
     assertThat(newcomer.has("/proc/43")).as("it only names one").isTrue();
+  }
+
+  @Test
+  void kubeadmIsGivenTheDonorsProxyVariablesAsPatchesThatAreGoneAfterwards() {
+    donor.file(
+        "/etc/kubernetes/manifests/kube-apiserver.yaml",
+        donor
+            .text("/etc/kubernetes/manifests/kube-apiserver.yaml")
+            .replace(
+                "containers:\n",
+                "containers:\n  - {name: kube-apiserver, env: [{name: HTTPS_PROXY, value: theirs}]}\n"));
+    newcomer.tool("timeout", "shift; cat /run/kubegraft-patches/* >/etc/patches-seen; exec \"$@\"");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(newcomer.text("/etc/config-seen")).contains("directory: /run/kubegraft-patches");
+    assertThat(newcomer.text("/etc/patches-seen")).contains("HTTPS_PROXY", "theirs");
+    assertThat(newcomer.has("/run/kubegraft-patches")).isFalse();
+    assertThat(newcomer.text("/etc/kubernetes/kubeadm-controlplane.yaml"))
+        .doesNotContain("/run/kubegraft");
   }
 
   @Test

@@ -191,14 +191,22 @@ class ProxyUpstreamsTest {
   }
 
   @Test
+  void aReloadThatAKilledRunHasLeftIsSeenByTheNextPlan() {
+    assertThatThrownBy(() -> work().act(KubeconfigServersTest.killedAt("reloading")))
+        .hasMessage("killed");
+
+    assertThat(host.text(Upstreams.PATH)).contains(THREE);
+    assertThat(KubeconfigServersTest.probed(host).upstreams()).containsExactly(THREE.getFirst());
+
+    work().act((_, _, _) -> {});
+    assertThat(KubeconfigServersTest.probed(host).upstreams()).isEqualTo(THREE);
+  }
+
+  @Test
   void anotherNginxOfTheHostIsNotTold() throws IOException {
-    host.process(90, "nginx: master process /usr/bin/nginx -c /etc/nginx/nginx.conf");
-    // Its root is another, in which there is another file of that name.
-    Path other = folder.resolve("other");
-    Path inside = Path.of(other + host.path(Upstreams.PATH).toString());
-    Files.createDirectories(inside.getParent());
-    Files.writeString(inside, "ingress");
-    Files.createSymbolicLink(host.path("/proc/90/root"), other);
+    // It has mounted the host's own file.
+    host.workload(90, "nginx: master process nginx -g daemon off;");
+    Files.createSymbolicLink(host.path("/proc/90/root"), Path.of("/"));
 
     work().act((_, _, _) -> {});
     assertThat(host.has("/proc/90/hup")).isFalse();
