@@ -2,6 +2,8 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kubegraft.plan.host.Mend;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
@@ -24,9 +26,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -284,6 +288,7 @@ public final class ProofText {
     fact("Failed", result.failed(), "");
     fact("Unfinished", result.unfinished(), "");
     fact("Behind", result.behind(), " (in service, but not up to date)");
+    notInstalled(proof);
     page.fact("Hosts contacted", Names.ranges(result.opened()));
     Disruptions disruptions = Disruptions.of(proof.disruptions());
     page.fact("Restarts", restarts(disruptions, Disruptions.of(proof.perhaps())));
@@ -293,6 +298,18 @@ public final class ProofText {
       page.gap();
       page.next("", proof.next());
     }
+  }
+
+  /// Packages that a node runs without, and that its repositories did not give.
+  private void notInstalled(Proof proof) {
+    Map<String, List<String>> hosts = new TreeMap<>();
+    for (RunLog.Entry entry : proof.steps()) {
+      String[] parts = entry.text().split(Mend.TryPackages.IN_VAIN, 2);
+      if (parts.length == 2 && entry.step().action() instanceof Action.Prepare) {
+        hosts.computeIfAbsent(parts[1], _ -> new ArrayList<>()).add(entry.step().host());
+      }
+    }
+    hosts.forEach((what, names) -> page.fact("Not installed", Names.ranges(names) + ": " + what));
   }
 
   private void headline(String first, Event.RunResult result) {

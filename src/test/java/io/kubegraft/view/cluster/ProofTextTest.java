@@ -3,6 +3,8 @@ package io.kubegraft.view.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.host.Expectations;
+import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
@@ -307,6 +309,19 @@ class ProofTextTest {
         .contains("stale: --etcd-servers lacks https://10.200.70.12:2379 (etcd2)")
         .contains("could not be read: the nodes: the API does not answer: reset")
         .contains("12 requests could not be sent");
+  }
+
+  @Test
+  void packagesThatNoRepositoryGaveAreNamedAtTheEndOnceForAllHosts() {
+    RunLog log = new RunLog();
+    String text = "4 fixes as planned" + Mend.TryPackages.IN_VAIN + "apparmor (in no repository)";
+    for (String host : List.of("w1", "w2")) {
+      Step step = Samples.step(host, new Action.Prepare(Expectations.bare(host), List.of()), "");
+      log.accept(new Event.StepDone(Story.START, step, true, text, Duration.ZERO));
+    }
+
+    assertThat(ProofText.render(bare(failed("w3"), log), Look.plain()))
+        .containsPattern("Not installed: +w1, w2: apparmor \\(in no repository\\)\n");
   }
 
   @Test
