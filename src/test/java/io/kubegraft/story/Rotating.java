@@ -60,6 +60,7 @@ final class Rotating implements ExecutionCondition {
                   "ExistingContainerdIT",
                   "FromADeskIT",
                   "GrowAllAtOnceIT$ThenOneIsDown",
+                  "NamesakesIT",
                   "TwoWorkersIT",
                   "UnlikeMachinesIT")));
 

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
 ///    registry can't have, and refuses what the plan has looked at. So are its CoreDNS and
 ///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
-///    The pods keep the proxy variables that they have ({@link ProxyVariables}).
+///    The pods keep the proxy variables that they have ({@link PodProxies}).
 /// 3. After the last control plane kube-proxy gets the new image ({@link KubeProxyUpgrade}).
 /// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
@@ -244,7 +244,7 @@ public final class ControlPlaneUpgrade implements Work {
 
   private void kubeadm() {
     Optional<String> own = KubeadmPatches.folderOn(host);
-    try (ProxyVariables.Patches patches = ProxyVariables.on(host).asPatchesOn(host, own)) {
+    try (PodProxies.Patches patches = PodProxies.on(host).asPatchesOn(host, own)) {
       kubeadm(patches.folder().or(() -> own));
     }
   }

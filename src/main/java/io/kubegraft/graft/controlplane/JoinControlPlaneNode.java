@@ -51,7 +51,7 @@ import java.util.concurrent.TimeUnit;
 ///    the join is finished phase by phase and nothing is taken away. Does it not, then this host's
 ///    own files of that try go, and kubeadm begins anew; but never where the Node object says that
 ///    it is a finished control plane, or a node that is none of ours.
-/// 5. Its static pods get the proxy variables that the donor's have ({@link ProxyVariables}).
+/// 5. Its static pods get the proxy variables that the donor's have ({@link PodProxies}).
 /// 6. Done is who is ready on its own 127.0.0.1, while all the others still are.
 ///
 /// `kubeadm init` and `kubeadm reset` do not occur here.
@@ -189,10 +189,10 @@ public final class JoinControlPlaneNode implements Work {
     // without it.
     newcomer.write(
         LEFT, config.withoutToken().getBytes(StandardCharsets.UTF_8), FileMode.root("640"));
-    ProxyVariables proxy = ProxyVariables.on(donor).alsoFor(action.address());
+    PodProxies proxy = PodProxies.on(donor).alsoFor(action.address());
     progress.at("creating a bootstrap token");
     try (BootstrapToken token = BootstrapToken.create(api, action.nodeName())) {
-      try (ProxyVariables.Patches patches = proxy.asPatchesOn(newcomer, config.patches());
+      try (PodProxies.Patches patches = proxy.asPatchesOn(newcomer, config.patches());
           JoinFile _ =
               JoinFile.write(
                   newcomer,

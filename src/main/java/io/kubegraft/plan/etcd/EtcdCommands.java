@@ -18,15 +18,18 @@ public record EtcdCommands(ClusterState state) {
   public Next ctl(String host, String arguments) {
     return EtcdHosts.isExternal(state)
         ? Next.etcdctl(host, arguments)
-        : Next.on(
-            host,
-            "c=$(%s); d=%s/etcd;"
-                    .formatted(
-                        CONTAINER.formatted("-q"), Shell.word(state.settings().certificatesDir()))
-                + " etcdctl() { crictl exec $c etcdctl --cacert $d/ca.crt"
-                + " --cert $d/healthcheck-client.crt --key $d/healthcheck-client.key \"$@\"; };"
-                + " etcdctl "
-                + arguments);
+        : inPod(host, state.settings().certificatesDir(), arguments);
+  }
+
+  /// etcdctl runs in the container of the static pod: nothing of a pod is run on the host.
+  public static Next inPod(String host, String certificatesDir, String arguments) {
+    return Next.on(
+        host,
+        "c=$(%s); d=%s/etcd;".formatted(CONTAINER.formatted("-q"), Shell.word(certificatesDir))
+            + " etcdctl() { crictl exec $c etcdctl --cacert $d/ca.crt"
+            + " --cert $d/healthcheck-client.crt --key $d/healthcheck-client.key \"$@\"; };"
+            + " etcdctl "
+            + arguments);
   }
 
   /// On the coordinator.

@@ -4,7 +4,8 @@
 for part; do
   case $part in
     haproxy | keepalived)
-      find "/etc/$part" -type f ! -path '*/errors/*' ! -name '*~' ! -name '*.sample' ! -name '*.dpkg-*' ! -name '*.removed' 2>/dev/null
+      find "/etc/$part" -type f ! -path '*/errors/*' ! -name '*~' ! -name '*.sample' ! -name '*.dpkg-*' ! -name '*.removed' \
+        ! -name '*.kubegraft*' 2>/dev/null
       ;;
   esac
   for f in "/etc/kubernetes/manifests/$part.yaml" "/etc/kubernetes/manifests/$part.yml"; do

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ProxyVariablesTest {
+class PodProxiesTest {
   private static final String PATCH = "/run/kubegraft-patches/kube-apiserver~proxy+strategic.json";
 
   @TempDir private Path folder;
@@ -24,7 +24,7 @@ class ProxyVariablesTest {
     host = new RootedHost("k8s-node1", folder);
   }
 
-  private ProxyVariables with(String env) {
+  private PodProxies with(String env) {
     host.file(
         ApiServerManifest.PATH,
         """
@@ -37,12 +37,12 @@ class ProxyVariablesTest {
             env: [%s]
         """
             .formatted(env));
-    return ProxyVariables.on(host);
+    return PodProxies.on(host);
   }
 
   @Test
   void withoutAnyKubeadmGetsNothing() {
-    ProxyVariables none = with("{name: GOGC, value: '50'}");
+    PodProxies none = with("{name: GOGC, value: '50'}");
 
     assertThat(none.asPatchesOn(host, Optional.empty()).folder()).isEmpty();
     assertThat(none.exports()).isEmpty();

@@ -31,7 +31,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 /// kubeadm gets them as patches. From its environment it would write the same ones into all three
 /// pods, and send its own requests through that proxy. They may hold a password, so they are never
 /// shown, and lie in /run.
-final class ProxyVariables {
+final class PodProxies {
   private static final String FOLDER = "/run/kubegraft-patches";
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,10 +42,10 @@ final class ProxyVariables {
   /// Of the API server on that host.
   private String address = "";
 
-  private ProxyVariables() {}
+  private PodProxies() {}
 
-  static ProxyVariables on(Host host) {
-    ProxyVariables found = new ProxyVariables();
+  static PodProxies on(Host host) {
+    PodProxies found = new PodProxies();
     for (Component.Name name : Component.Name.values()) {
       for (JsonNode container : manifest(host, name.program()).path("spec").path("containers")) {
         if (container.path("name").asText().equals(name.program())) {
@@ -87,7 +87,7 @@ final class ProxyVariables {
 
   /// For a new control plane. Where `no_proxy` lists the sibling's address, it gets the new one's,
   /// too: else its scheduler would ask the proxy for the API server beside it.
-  ProxyVariables alsoFor(String newAddress) {
+  PodProxies alsoFor(String newAddress) {
     for (Map<String, ObjectNode> ofProgram : variables.values()) {
       ofProgram.forEach((name, variable) -> {
         String value = variable.path("value").asText();
