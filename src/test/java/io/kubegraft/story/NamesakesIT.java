@@ -1,13 +1,13 @@
 package io.kubegraft.story;
 
-import java.util.Map;
-import io.kubegraft.problem.Operator;
-import io.kubegraft.plan.etcd.EtcdCommands;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.plan.etcd.EtcdCommands;
+import io.kubegraft.problem.Operator;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;

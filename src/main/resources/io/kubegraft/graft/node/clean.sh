@@ -13,7 +13,7 @@ if [ -n "$(mounts)" ]; then
 fi
 # The local proxy's, if it is one: a control plane has none, and another cluster has others.
 if grep -q 'upstream kube_apiserver' /etc/nginx/nginx.conf 2>/dev/null; then
-  rm -f /etc/nginx/nginx.conf /etc/nginx/nginx.conf.*~
+  rm -f /etc/nginx/nginx.conf /etc/nginx/nginx.conf.*~ /etc/nginx/nginx.conf.kubegraft*
   rmdir /etc/nginx 2>/dev/null
 fi
 rm -f /etc/systemd/system/kubelet.service

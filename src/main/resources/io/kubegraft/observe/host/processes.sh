@@ -42,9 +42,7 @@ static_uid() (
 manifest_values() (
   key=$1
   shift
-  for f; do
-    [ ! -f "$f" ] || sed -n "/^metadata:/,/^spec:/s/^ *$key: *[\"']\{0,1\}\([a-z0-9][a-z0-9.-]*\).*/\1/p" "$f"
-  done
+  sed -n "/^metadata:/,/^spec:/s/^ *$key: *[\"']\{0,1\}\([a-z0-9][a-z0-9.-]*\).*/\1/p" "$@" 2>/dev/null || :
 )
 
 # in_static_pod PID NAME: whether it runs in the pod of the manifest NAME.yaml, which may have been taken away since.

@@ -3,12 +3,14 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubegraft.graft.HostThatTells;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.call.TlsDoor;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,10 +222,14 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   }
 
   private ApiServerUpdate work(List<String> sans, String... etcd) {
+    return work(host, sans, etcd);
+  }
+
+  private ApiServerUpdate work(Host on, List<String> sans, String... etcd) {
     return new ApiServerUpdate(
         api,
         planes,
-        host,
+        on,
         new UpdateApiServer("node1", List.of(etcd), sans),
         Duration.ofMillis(500),
         limit);
@@ -407,8 +413,12 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     host.file(
         ApiServerManifest.PATH,
         new ApiServerManifest("", host.text(ApiServerManifest.PATH)).asking(List.of(ONE, TWO)));
-    blind.set(false);
-    assertThat(work(List.of("node1"), ONE, TWO).act((_, _, _) -> {})).isEqualTo("it is ready");
+    // The kubelet sees the manifest only after the step has looked who listens.
+    Host late =
+        new HostThatTells(
+            host, script -> blind.compareAndSet(script.startsWith("# wait until the old"), false));
+    assertThat(work(late, List.of("node1"), ONE, TWO).act((_, _, _) -> {}))
+        .isEqualTo("it is ready");
     assertThat(endedEarly).isFalse();
     assertThat(host.has("/proc/4242")).isFalse();
     assertThat(host.has("/proc/4100")).as("it was never seen to listen").isTrue();
