@@ -6,7 +6,6 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
-import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiSoundness;
 import io.kubegraft.plan.controlplane.BalancerHook;
@@ -14,7 +13,6 @@ import io.kubegraft.plan.controlplane.EndpointAddress;
 import io.kubegraft.plan.controlplane.LeavingServers;
 import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.EtcdSoundness;
-import io.kubegraft.plan.etcd.KubesprayNames;
 import io.kubegraft.plan.etcd.LeavingMembers;
 import io.kubegraft.plan.etcd.LeavingPath;
 import io.kubegraft.plan.etcd.VoterCount;
@@ -128,21 +126,11 @@ public final class Removal {
       return refused(refusals, leftOut);
     }
     List<Step> steps = steps(going, members, servers, fronts, volumes);
-    List<Note> notes = notes(going, servers, count, fronts);
-    Stream.of(endpoint.note(), workloads.note(), volumes.note(), memberNames(beforeAndAfter))
+    List<Note> notes = new ArrayList<>();
+    Stream.of(endpoint.note(), workloads.note(), volumes.note())
         .forEach(note -> note.ifPresent(notes::add));
+    notes.addAll(new RemovalNotes(beforeAndAfter, leavers).all(nodes, servers, count, fronts));
     return new Plan(steps, List.of(), leftOut, notes, opens(steps));
-  }
-
-  /// Where a successor is added afterwards, only {@link Replacement} knows all members.
-  private Optional<Note> memberNames(BeforeAndAfter change) {
-    boolean member =
-        change.going().stream()
-            .anyMatch(leaver -> leaver.member().isPresent() || leaver.roles().contains(Role.ETCD));
-    return member && leavers.successor().isEmpty()
-        ? KubesprayNames.note(
-            spec, change.after(), change.going().stream().map(RemovedHost::host).toList())
-        : Optional.empty();
   }
 
   private static Plan refused(List<Refusal> refusals, List<LeftOut> leftOut) {
@@ -346,80 +334,6 @@ public final class Removal {
       }
     }
     return spec.withJumps(opens);
-  }
-
-  private List<Note> notes(
-      List<RemovedHost> going, LeavingServers servers, VoterCount count, ApiFronts fronts) {
-    List<Note> notes = new ArrayList<>();
-    if (leavers.offline() && !going.isEmpty()) {
-      notes.add(power(going));
-    }
-    count.note().ifPresent(notes::add);
-    notes.addAll(nodes.notes(going));
-    if (going.stream().anyMatch(RemovedHost::isKnownElsewhere)) {
-      notes.addAll(servers.notes());
-      if (!leadsToNodes() && !fronts.haveEndpoint()) {
-        new BalancerHook(spec, state)
-            .byHand(
-                false,
-                going.stream()
-                    .filter(RemovedHost::isControlPlane)
-                    .map(RemovedHost::nodeName)
-                    .sorted()
-                    .toList())
-            .ifPresent(notes::add);
-      }
-    }
-    List<String> listed =
-        going.stream()
-            .map(RemovedHost::host)
-            .filter(host -> spec.host(host).filter(it -> !it.roles().isEmpty()).isPresent())
-            .toList();
-    if (!listed.isEmpty()) {
-      notes.add(
-          new Note(
-              "afterwards, delete "
-                  + Many.names(listed)
-                  + (leavers.part() == RemovalRequest.Part.ETCD
-                      ? " from the group etcd of the inventory"
-                      : " from the inventory")
-                  + ": the next apply would add "
-                  + (listed.size() == 1 ? "it" : "them")
-                  + " again"));
-    }
-    return notes;
-  }
-
-  /// Which machines must be off. One that comes back under its old name must be on: it is added
-  /// next.
-  private Note power(List<RemovedHost> going) {
-    List<String> names = going.stream().map(RemovedHost::host).toList();
-    return new Note(
-        leavers
-            .successor()
-            .filter(_ -> leavers.comesBack(spec))
-            .map(host ->
-                "make sure that "
-                    + host
-                    + " is switched on and installed anew: it is added again. If its old system"
-                    + " still exists elsewhere, keep that switched off")
-            .orElseGet(() ->
-                "make sure that "
-                    + Many.names(names)
-                    + (names.size() == 1 ? " is" : " are")
-                    + " switched off: pods that still run there would run twice, and its kubelet"
-                    + " would register the node again"));
-  }
-
-  /// Whether the endpoint's name is known to lead to nodes, or to the host that asks, and to
-  /// nothing in front of them.
-  private boolean leadsToNodes() {
-    return !references.endpoint().isEmpty()
-        && references.endpoint().stream()
-            .allMatch(address ->
-                address.startsWith("127.")
-                    || address.equals("::1")
-                    || state.nodes().stream().anyMatch(node -> node.addresses().contains(address)));
   }
 
   /// Where the cluster's endpoint is an address that this host has now, and nobody else is seen

@@ -45,7 +45,7 @@ class ReplacementTest {
     Step cordon = removing.add("old", new RemovalAction.Cordon("old", List.of()), "", List.of());
     removing.add("new", new KubeadmConfig(List.of("b"), List.of()), "", List.of(cordon));
 
-    Plan plan = Replacement.of(plan(adding), plan(removing), cluster.state());
+    Plan plan = JoinedPlans.of(plan(adding), plan(removing), cluster.state());
 
     assertThat(plan.steps())
         .extracting(Step::id)
@@ -71,7 +71,7 @@ class ReplacementTest {
     removing.add(
         "stays", new UpdateApiServer("stays", List.of("new"), List.of()), RESTART, "", List.of());
 
-    Plan plan = Replacement.of(plan(adding), plan(removing), cluster.state());
+    Plan plan = JoinedPlans.of(plan(adding), plan(removing), cluster.state());
 
     assertThat(plan.steps())
         .extracting(Step::id)
@@ -90,7 +90,7 @@ class ReplacementTest {
     second.add(
         "stays", new UpdateApiServer("stays", List.of("old"), List.of("new")), "", List.of());
 
-    assertThat(Replacement.of(plan(first), plan(second), cluster.state()).steps())
+    assertThat(JoinedPlans.of(plan(first), plan(second), cluster.state()).steps())
         .extracting(Step::id)
         .containsExactly("apiserver/stays", "apiserver/stays/again");
   }
@@ -102,7 +102,7 @@ class ReplacementTest {
     LeftOut left = new LeftOut("old", Code.REMOVAL, "why", Next.none());
     Plan removing = new Plan(List.of(), List.of(), List.of(left), List.of(), new TreeSet<>());
 
-    Plan plan = Replacement.of(plan(adding), removing, cluster.state());
+    Plan plan = JoinedPlans.of(plan(adding), removing, cluster.state());
 
     assertThat(plan.steps()).isEmpty();
     assertThat(plan.leftOut()).containsExactly(left);
@@ -218,7 +218,7 @@ class ReplacementTest {
     StepList removing = new StepList();
     removing.add("k8s-node4", new RemovalAction.Cordon("k8s-node4", List.of()), "", List.of());
     Plan growth = plan(new StepList());
-    Plan whole = Replacement.of(growth, plan(removing), cluster.state());
+    Plan whole = JoinedPlans.of(growth, plan(removing), cluster.state());
 
     assertThat(replacement("k8s-node4", "k8s-node5").telling(growth, whole).notes())
         .containsExactly(new Note("k8s-node5 is in service already: only k8s-node4 is removed"));
@@ -281,7 +281,7 @@ class ReplacementTest {
         new EtcdAction.AddLearner("etcd3", "", "back", List.of(), List.of()),
         "",
         List.of());
-    assertThat(Replacement.of(plan(removing), plan(adding), cluster.state()).steps())
+    assertThat(JoinedPlans.of(plan(removing), plan(adding), cluster.state()).steps())
         .extracting(Step::id)
         .containsExactly("learner/back");
 
@@ -291,7 +291,7 @@ class ReplacementTest {
         RESTART,
         "it does not list all etcd members",
         List.of());
-    Plan plan = Replacement.of(plan(removing), plan(adding), cluster.state());
+    Plan plan = JoinedPlans.of(plan(removing), plan(adding), cluster.state());
 
     assertThat(plan.disruptions()).isEmpty();
     assertThat(plan.steps().getLast().why()).contains("it lists these members already");

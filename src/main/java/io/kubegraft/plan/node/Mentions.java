@@ -30,7 +30,10 @@ public final class Mentions {
               + "(?:]?:(?<port>\\d{1,5})\\b|(?<key>[\"']? ?(?:=|:(?=[\\s\"'{\\[]|$)))"
               + "|(?<network>/\\d{1,3}\\b))?");
 
-  private static final Pattern LEADS_NOWHERE = Pattern.compile("no.?proxy|bind.?addr|listen");
+  private static final Pattern LEADS_NOWHERE =
+      Pattern.compile("no.?proxy|bind.?addr|listen(.?addr(ess)?)?$");
+  private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
+  private static final Pattern OF_A_LIST = Pattern.compile("\\s*[-\"']");
   private static final Pattern OF_A_NODE =
       Pattern.compile("hostname.?override|node.?names?$|^nodes?$");
   private static final Pattern OF_A_SERVER =
@@ -80,34 +83,43 @@ public final class Mentions {
     if (setting.configMap().isPresent() && named(key).isPresent()) {
       return List.of();
     }
-    String text =
-        setting
-            .text()
-            .toLowerCase(Locale.ROOT)
-            .lines()
-            .map(line -> line.replaceFirst("(^|\\s)#.*", ""))
-            .filter(line -> !isOwnHostsLine(line))
-            .collect(Collectors.joining("\n"));
+    List<String> lines = setting.text().toLowerCase(Locale.ROOT).lines().toList();
     List<Mention> found = new ArrayList<>();
-    Matcher word = WORD.matcher(text);
-    while (word.find()) {
-      boolean url =
-          text.startsWith("//", word.start() - 2) || text.startsWith("@", word.start() - 1);
-      if (!url && (word.group("key") != null || text.startsWith("--", word.start() - 2))) {
-        key = word.group("word");
-      } else if (url
-          || (word.group("network") == null && !text.startsWith("/", word.start() - 1))) {
-        mention(word, url, key).ifPresent(found::add);
+    for (String line : lines) {
+      // In a file or a script, a key holds for its line and for the list below it.
+      if (lines.size() > 1 && !OF_A_LIST.matcher(line).lookingAt()) {
+        key = "";
+      }
+      String text = COMMENT.matcher(line).replaceFirst("");
+      if (!isOwnHostsLine(text)) {
+        key = search(text, key, found);
       }
     }
     return found.stream().distinct().toList();
   }
 
+  /// @return the last key
+  private String search(String line, String before, List<Mention> found) {
+    String key = before;
+    Matcher word = WORD.matcher(line);
+    while (word.find()) {
+      int start = word.start();
+      boolean url = line.startsWith("//", start - 2) || line.startsWith("@", start - 1);
+      if (!url && (word.group("key") != null || line.startsWith("--", start - 2))) {
+        key = word.group("word");
+      } else if (url || (word.group("network") == null && !line.startsWith("/", start - 1))) {
+        mention(word, url, key).ifPresent(found::add);
+      }
+    }
+    return key;
+  }
+
   private Optional<Mention> mention(Matcher found, boolean url, String key) {
-    String word = found.group("word").replaceFirst("\\.$", "");
+    String whole = found.group("word");
+    String word = whole.endsWith(".") ? whole.substring(0, whole.length() - 1) : whole;
     Optional<String> port = Optional.ofNullable(found.group("port"));
     return named(word)
-        .filter(_ -> !LEADS_NOWHERE.matcher(key).find())
+        .filter(_ -> url || !LEADS_NOWHERE.matcher(key).find())
         .filter(host -> url || port.isPresent() || isServer(word, key, host))
         .map(host -> new Mention(host, word, port));
   }
@@ -129,7 +141,7 @@ public final class Mentions {
       String address = Addresses.canonical(word);
       return Optional.ofNullable(leavers.get(address)).filter(_ -> !staying.contains(address));
     }
-    if (staying.contains(word) || word.matches(".*\\.svc(\\..*)?")) {
+    if (staying.contains(word) || word.endsWith(".svc") || word.contains(".svc.")) {
       return Optional.empty();
     }
     return Optional.ofNullable(leavers.get(word))

@@ -57,6 +57,8 @@ class MentionsTest {
           cp1 | a | no_proxy: x~servers:~- 10.0.0.1 | 10.0.0.1
           cp1 | a | listen 6443;~server 10.0.0.1:6443; | 10.0.0.1:6443
           cp1 | a | [OUTPUT]~  Host cp1 | cp1
+          cp1 | a | export NO_PROXY=localhost~exec agent 10.0.0.1 | 10.0.0.1
+          cp1 | LISTENER_HOST | 10.0.0.1 | 10.0.0.1
           cp1 | a | nodes: [cp1:9200] | cp1:9200
           cp1 | hostAliases | 10.0.0.1 api.internal | 10.0.0.1
           master | --api-server | master | master
@@ -85,6 +87,7 @@ class MentionsTest {
           cp1 | config.conf | hostnameOverride: cp1~metricsBindAddress: 10.0.0.1:10249
           cp1 | Corefile | hosts {~ 10.0.0.1 cp1 cp1.cluster.local~}
           cp1 | a | {"node": "cp1", "paths": ["/data"]}
+          cp1 | a | nodes:~- cp0~- cp1
           cp1 | a | cp1: 10.0.0.1
           cp1 | cp1.yaml | address: 10.0.0.1
           worker | a | celery worker --pool solo
