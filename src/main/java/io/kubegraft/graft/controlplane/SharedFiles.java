@@ -57,7 +57,7 @@ public final class SharedFiles implements Work {
 
   @Override
   public boolean check() {
-    return missing().isEmpty();
+    return missing().isEmpty() && timersOff().isEmpty();
   }
 
   @Override
@@ -82,7 +82,11 @@ public final class SharedFiles implements Work {
           kubeadmFile(),
           new FileMode(model.owner(), model.group(), model.mode()));
     }
-    timers(missing);
+    List<String> timers = timersOff();
+    if (!timers.isEmpty()) {
+      newcomer.must(
+          "systemctl daemon-reload && systemctl enable --now " + Shell.words(timers), LIMIT);
+    }
     return "files copied from " + donor.name() + ": " + missing.size();
   }
 
@@ -95,6 +99,14 @@ public final class SharedFiles implements Work {
           "%s: after copying, these are not the same as on %s: %s"
               .formatted(newcomer.name(), donor.name(), String.join(", ", missing)),
           Next.on(newcomer.name(), "df -h /etc/kubernetes").thenApply());
+    }
+    List<String> timers = timersOff();
+    if (!timers.isEmpty()) {
+      throw new StepException(
+          Code.NODE_FILE,
+          "%s: %s is enabled on %s, and does not run here"
+              .formatted(newcomer.name(), timers.getFirst(), donor.name()),
+          Next.on(newcomer.name(), "systemctl status " + timers.getFirst()).thenApply());
     }
   }
 
@@ -213,19 +225,18 @@ public final class SharedFiles implements Work {
     newcomer.must(restore, LIMIT);
   }
 
-  /// A timer that renews certificates on the donor does so here as well.
-  private void timers(List<String> brought) {
-    List<String> timers =
-        brought.stream()
-            .filter(path -> path.startsWith("/etc/systemd/system/") && path.endsWith(".timer"))
-            .map(path -> path.substring(path.lastIndexOf('/') + 1))
-            .filter(timer ->
-                donor.run("systemctl is-enabled --quiet " + Shell.quote(timer), LIMIT).ok())
-            .toList();
-    if (!timers.isEmpty()) {
-      newcomer.must(
-          "systemctl daemon-reload && systemctl enable --now " + Shell.words(timers), LIMIT);
-    }
+  /// A timer that renews certificates on the donor must do so here as well: those that don't yet.
+  private List<String> timersOff() {
+    return action.paths().stream()
+        .filter(path -> path.startsWith("/etc/systemd/system/") && path.endsWith(".timer"))
+        .map(path -> path.substring(path.lastIndexOf('/') + 1))
+        .filter(timer -> is("enabled", timer, donor))
+        .filter(timer -> !is("enabled", timer, newcomer) || !is("active", timer, newcomer))
+        .toList();
+  }
+
+  private static boolean is(String state, String unit, Host host) {
+    return host.run("systemctl is-" + state + " --quiet " + Shell.quote(unit), LIMIT).ok();
   }
 
   private static Found found(Map<String, Found> all, String path) {

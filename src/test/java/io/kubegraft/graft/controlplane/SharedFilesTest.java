@@ -106,6 +106,22 @@ class SharedFilesTest {
     assertThat(newcomer.text(lacking)).isEqualTo("the issuer");
   }
 
+  @Test
+  void aTimerThatAKilledRunCopiedIsEnabledByTheNext() {
+    String timer = "/etc/systemd/system/k8s-certs-renew.timer";
+    donor.file(timer, "[Timer]\n");
+    newcomer.file(timer, "[Timer]\n");
+    donor.tool("systemctl", "exit 0\n");
+    newcomer.tool(
+        "systemctl", "case $1 in enable) : >/run/enabled ;; is-*) [ -e /run/enabled ] ;; esac\n");
+
+    assertThat(work(timer).check()).isFalse();
+    work(timer).act((_, _, _) -> {});
+
+    assertThat(newcomer.has("/run/enabled")).isTrue();
+    assertThat(work(timer).check()).isTrue();
+  }
+
   private SharedFiles work() {
     return work(AUDIT, KubeadmFile.PATH, KEY, ENCRYPTION);
   }
