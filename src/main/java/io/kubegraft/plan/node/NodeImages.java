@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 ///
 /// @param needed without these nothing starts: the pause image and those of the static pods,
 ///   whether the donor lends them or not
-/// @param useful what its DaemonSets run, as far as the donor lends it
+/// @param useful what its DaemonSets run, and CoreDNS, whose next replica may be placed there; as far
+///   as the donor lends it
 /// @param notLent of all of these, what the donor doesn't lend
 record NodeImages(List<String> needed, List<String> useful, List<String> notLent) {
   static NodeImages of(NodeModel model, Collection<DaemonSet> daemonSets) {
@@ -21,6 +22,9 @@ record NodeImages(List<String> needed, List<String> useful, List<String> notLent
     List<String> needed = named(model.startImages().stream(), lent);
     List<String> more =
         new ArrayList<>(named(daemonSets.stream().flatMap(set -> set.images().stream()), lent));
+    lent.stream()
+        .filter(image -> image.matches(".*/coredns:[^/@]+") && !more.contains(image))
+        .forEach(more::add);
     more.removeAll(needed);
     return new NodeImages(
         needed,
