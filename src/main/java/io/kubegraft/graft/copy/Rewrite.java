@@ -1,5 +1,6 @@
 package io.kubegraft.graft.copy;
 
+import java.util.stream.Collectors;
 import io.kubegraft.plan.step.Identity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,36 +15,74 @@ import java.util.regex.Pattern;
 /// Promises:
 /// 1. Every name and address of the donor, as a whole word, becomes the newcomer's own.
 /// 2. What merely contains one (`k8s-node1` in `k8s-node10`, `10.0.0.1` in `10.0.0.14`) stays.
-/// 3. Lines that list *all* hosts of the cluster (`NO_PROXY`, `IPAddressAllow`) are no identity:
-///    there the newcomer's address joins the donor's.
-/// 4. {@link #traces} finds whatever else is left, so that nothing of the donor's identity is ever
+/// 3. Lists of *all* hosts of the cluster (`NO_PROXY`, `IPAddressAllow`) are no identity: there the
+///    newcomer's address joins the donor's.
+/// 4. A proxy or a registry that runs on the donor is the newcomer's, too: its address stays.
+/// 5. {@link #traces} finds whatever else is left, so that nothing of the donor's identity is ever
 ///    written to a newcomer.
 public final class Rewrite {
-  private static final Pattern PEERS = Pattern.compile("(?i)no_proxy|IPAddressAllow");
+  /// What is between a variable and its value in units, shell, JSON, TOML and a list of YAML.
+  private static final String IS = "[\"']?(?:\\s*\\n\\s*value)?[ \\t]*[=:][ \\t]*(?!\\w+=)";
+
+  private static final String VALUE =
+      "(?:\"[^\"\\n]*\"|'[^'\\n]*'|(?:[^\\s\"']++|(?<=,)[ \\t]++)*+)";
+  private static final String LISTS = "(?i:no_?proxy)" + IS + VALUE + "|IPAddressAllow.*";
+  private static final String PROXIES = "(?i:(?:https?|all)_?proxy)" + IS + VALUE;
 
   private final Identity from;
   private final Identity to;
 
+  /// The parts of a text in which the donor is not the host that the text is about.
+  private final Pattern shared;
+
   public Rewrite(Identity from, Identity to) {
+    this(from, to, List.of());
+  }
+
+  /// @param registries those that run on the donor, `host` or `host:port`
+  public Rewrite(Identity from, Identity to, List<String> registries) {
     this.from = from;
     this.to = to;
+    this.shared =
+        Pattern.compile(
+            "(?<list>"
+                + LISTS
+                + ")|"
+                + PROXIES
+                + registries.stream().map(it -> "|" + registry(it)).collect(Collectors.joining()));
+  }
+
+  /// Without a port it is known by its place: in an address, in an image's name, or as a key.
+  private static String registry(String registry) {
+    String itself = "(?<![A-Za-z0-9_.-])" + Pattern.quote(registry);
+    return registry.matches(".*:\\d+")
+        ? itself + "(?!\\d)"
+        : "(?<=//|\\.[\"']|- [\"']?)%1$s(?![\\w.:-])|%1$s(?=/[a-z]|\"\\s*:)".formatted(itself);
   }
 
   public String apply(String text) {
-    return lines(text, this::own);
+    return parts(text, this::withNewcomer, UnaryOperator.identity(), this::own);
   }
 
   /// For files that carry no identity: only the lists of all hosts change.
   public String withNewcomerInLists(String text) {
-    return lines(text, line -> line);
+    return parts(text, this::withNewcomer, UnaryOperator.identity(), UnaryOperator.identity());
   }
 
-  private String lines(String text, UnaryOperator<String> otherwise) {
+  private String parts(
+      String text,
+      UnaryOperator<String> list,
+      UnaryOperator<String> service,
+      UnaryOperator<String> rest) {
     StringBuilder result = new StringBuilder();
-    for (String line : text.split("(?<=\n)", -1)) {
-      result.append(PEERS.matcher(line).find() ? withNewcomer(line) : otherwise.apply(line));
+    Matcher part = shared.matcher(text);
+    int end = 0;
+    while (part.find()) {
+      result.append(rest.apply(text.substring(end, part.start())));
+      result.append((part.group("list") == null ? service : list).apply(part.group()));
+      end = part.end();
     }
-    return result.toString();
+    return result.append(rest.apply(text.substring(end))).toString();
   }
 
   private String own(String line) {
@@ -67,30 +106,28 @@ public final class Rewrite {
     return to.addresses().stream().filter(own -> own.contains(":") == six).findFirst();
   }
 
-  private String withNewcomer(String line) {
-    if (address(to.address()).matcher(line).find()) {
-      return line;
+  private String withNewcomer(String list) {
+    if (address(to.address()).matcher(list).find()) {
+      return list;
     }
     for (String address : from.addresses()) {
-      Matcher matcher = address(address).matcher(line);
-      if (matcher.find()) {
-        String separator = line.contains("IPAddressAllow") ? " " : ",";
-        return matcher.replaceFirst(
-            Matcher.quoteReplacement(matcher.group() + separator + to.address()));
+      // Behind the donor's whole entry, which may have a port or a prefix length.
+      Matcher entry = Pattern.compile(address(address) + "[^\\s,\"']*").matcher(list);
+      if (entry.find()) {
+        String separator = list.startsWith("IPAddressAllow") ? " " : ",";
+        return list.substring(0, entry.end()) + separator + to.address() + list.substring(entry.end());
       }
     }
-    return line;
+    return list;
   }
 
   /// What is left of the donor in a text, as `word (line 3)`.
   public List<String> traces(String text) {
     List<String> traces = new ArrayList<>();
-    List<String> lines = text.lines().toList();
+    UnaryOperator<String> blank = part -> part.replaceAll(".+", " ");
+    List<String> lines = parts(text, blank, blank, UnaryOperator.identity()).lines().toList();
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i);
-      if (PEERS.matcher(line).find()) {
-        continue;
-      }
       for (String name : from.names()) {
         if (!to.names().contains(name) && name(name).matcher(line).find()) {
           traces.add(name + " (line " + (i + 1) + ")");

@@ -2,6 +2,8 @@ package io.kubegraft.graft.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.kubegraft.plan.step.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,58 @@ final class RewriteTest {
         .isEqualTo("Environment=\"NO_PROXY=127.0.0.1,10.0.0.1,10.0.0.9,10.0.0.2\"\n");
     assertThat(rewrite.apply("IPAddressAllow=10.0.0.1 10.0.0.2"))
         .isEqualTo("IPAddressAllow=10.0.0.1 10.0.0.9 10.0.0.2");
+  }
+
+  @Test
+  void aProxyOnTheDonorStaysTheProxyAndOnlyTheListChanges() {
+    String unit =
+        "Environment=\"HTTP_PROXY=http://10.0.0.1:3128\" \"HTTPS_PROXY=http://k8s-node1:3128\""
+            + " \"NO_PROXY=localhost,10.0.0.1%s\" \"NODE=%s\"\n"
+            + "Environment=https_proxy=10.0.0.1:3128\n";
+
+    String rewritten = rewrite.apply(unit.formatted("", "10.0.0.1"));
+
+    assertThat(rewritten).isEqualTo(unit.formatted(",10.0.0.9", "10.0.0.9"));
+    assertThat(rewrite.traces(rewritten)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "no_proxy=\"a, 10.0.0.1%s, b\"",
+        "export NO_PROXY='10.0.0.1/32%s'",
+        "NO_PROXY=10.0.0.1:6443%s HTTP_PROXY=10.0.0.1:3128",
+        "{\"httpProxy\": \"http://10.0.0.1:3128\", \"noProxy\": \"10.0.0.1%s\"}",
+        "- name: NO_PROXY\n  value: 10.0.0.1%s\n"
+      })
+  void theListIsFoundHoweverItIsWritten(String text) {
+    assertThat(rewrite.apply(text.formatted(""))).isEqualTo(text.formatted(",10.0.0.9"));
+    assertThat(rewrite.traces(text.formatted(""))).isEmpty();
+  }
+
+  @Test
+  void aListOfThousandsOfHostsIsRewritten() {
+    String list = "NO_PROXY=" + "10.1.1.1, ".repeat(5000) + "10.0.0.1";
+    assertThat(rewrite.apply(list)).isEqualTo(list + ",10.0.0.9");
+  }
+
+  @Test
+  void aRegistryOnTheDonorIsNoTraceAndIsNotRewritten() {
+    Rewrite withRegistries =
+        new Rewrite(
+            new Identity(List.of("k8s-node1"), List.of("10.0.0.1")),
+            new Identity(List.of("k8s-node9"), List.of("10.0.0.9")),
+            List.of("10.0.0.1:5000", "k8s-node1"));
+    String text =
+        """
+        sandbox_image = "k8s-node1/pause:3.10"
+        [registry.mirrors."k8s-node1"]
+        endpoint = ["http://10.0.0.1:5000", "https://k8s-node1"]
+        """;
+
+    assertThat(withRegistries.apply(text)).isEqualTo(text);
+    assertThat(withRegistries.traces(text + "address = \"10.0.0.1:1338\"\nname = \"k8s-node1\""))
+        .containsExactly("10.0.0.1 (line 4)", "k8s-node1 (line 5)");
   }
 
   @Test
