@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// What makes a donor's host a Kubernetes node: what a newcomer is given.
 ///
@@ -24,6 +25,7 @@ import java.util.Set;
 /// @param settings what its own configuration and programs ask of a host
 /// @param kubelet how its kubelet is started
 /// @param controlPlane what a worker that is modelled on it must know; empty if it is a worker
+/// @param site what it has from its site
 public record NodeModel(
     String node,
     String host,
@@ -38,8 +40,9 @@ public record NodeModel(
     List<String> hostsBlock,
     Settings settings,
     Kubelet kubelet,
-    Optional<OfControlPlane> controlPlane) {
-  /// Of a worker.
+    Optional<OfControlPlane> controlPlane,
+    Site site) {
+  /// Of a worker that has nothing from its site.
   public NodeModel(
       String node,
       String host,
@@ -68,7 +71,8 @@ public record NodeModel(
         hostsBlock,
         settings,
         kubelet,
-        Optional.empty());
+        Optional.empty(),
+        Site.NONE);
   }
 
   public NodeModel {
@@ -103,18 +107,51 @@ public record NodeModel(
         files.stream().filter(file -> !brought.contains(file.path())).toList(),
         startImages,
         kubeletServer,
-        all);
+        all,
+        site);
+  }
+
+  /// The same with what it has at these paths of `kubegraft_extra_files`. A file that is among its
+  /// node files already stays one of them.
+  public NodeModel withExtras(List<String> paths) {
+    Map<String, ModelFile> all = new TreeMap<>();
+    files.forEach(file -> all.put(file.path(), file));
+    Set<String> added = new HashSet<>();
+    for (Site.Extra extra : extras(paths).values()) {
+      for (ModelFile file : extra.files()) {
+        if (all.putIfAbsent(file.path(), file) == null) {
+          added.add(file.path());
+        }
+      }
+    }
+    return added.isEmpty()
+        ? this
+        : with(
+            List.copyOf(all.values()), startImages, kubeletServer, packages, site.withPaths(added));
+  }
+
+  /// What it has at these paths of `kubegraft_extra_files`, in path order.
+  public Map<String, Site.Extra> extras(List<String> paths) {
+    Map<String, Site.Extra> extras = new TreeMap<>(site.extras());
+    extras.keySet().retainAll(paths);
+    return extras;
+  }
+
+  /// The same at another site.
+  public NodeModel at(Site other) {
+    return with(files, startImages, kubeletServer, packages, other);
   }
 
   private NodeModel with(List<ModelFile> itsFiles, List<String> itsStart, String server) {
-    return with(itsFiles, itsStart, server, packages);
+    return with(itsFiles, itsStart, server, packages, site);
   }
 
   private NodeModel with(
       List<ModelFile> itsFiles,
       List<String> itsStart,
       String server,
-      Map<String, String> itsPackages) {
+      Map<String, String> itsPackages,
+      Site itsSite) {
     return new NodeModel(
         node,
         host,
@@ -129,7 +166,8 @@ public record NodeModel(
         hostsBlock,
         settings,
         kubelet,
-        controlPlane);
+        controlPlane,
+        itsSite);
   }
 
   public long bytes() {

@@ -48,6 +48,7 @@ import io.kubegraft.graft.node.DeadNode;
 import io.kubegraft.graft.node.DrainNode;
 import io.kubegraft.graft.node.FinishHost;
 import io.kubegraft.graft.node.HostCleaning;
+import io.kubegraft.graft.node.JoinAfterCopies;
 import io.kubegraft.graft.node.JoinNode;
 import io.kubegraft.graft.node.KubeletServer;
 import io.kubegraft.graft.node.KubeletUpgrade;
@@ -123,7 +124,10 @@ public final class WorkFactory {
       case Action.LoadImages images ->
           new ImageCopy(routes, fleet.host(images.donor()), host, images);
       case Action.Join join ->
-          new JoinNode(cluster.api(), donors, fleet.host(join.donor()), host, join);
+          new JoinAfterCopies(
+              routes,
+              host,
+              new JoinNode(cluster.api(), donors, fleet.host(join.donor()), host, join));
       case Action.FollowSiblings siblings -> new KubeletServer(cluster, host, siblings);
       case Action.Finish finish -> {
         PodTrouble pods = new PodTrouble(cluster.api());
@@ -233,15 +237,18 @@ public final class WorkFactory {
       case ControlPlaneAction.CopyShared shared ->
           new SharedFiles(fleet.host(shared.donor()), host, shared);
       case ControlPlaneAction.JoinControlPlane join ->
-          new JoinControlPlaneNode(
-              cluster.api(),
-              planes,
-              fleet.host(join.donor()),
+          new JoinAfterCopies(
+              routes,
               host,
-              join,
-              join.stacked()
-                  ? Optional.of(beside(StackedMember.at(join.address(), host, cluster.etcd())))
-                  : Optional.empty());
+              new JoinControlPlaneNode(
+                  cluster.api(),
+                  planes,
+                  fleet.host(join.donor()),
+                  host,
+                  join,
+                  join.stacked()
+                      ? Optional.of(beside(StackedMember.at(join.address(), host, cluster.etcd())))
+                      : Optional.empty()));
       case ControlPlaneAction.UpdateApiServer server ->
           new ApiServerUpdate(cluster.api(), planes, host, server);
       case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);

@@ -8,6 +8,7 @@ import java.util.Optional;
 ///
 /// @param sysctls `additional_sysctl`; a value is empty where only Ansible could tell it
 /// @param packages `kubegraft_extra_packages`
+/// @param files `kubegraft_extra_files`
 /// @param setsHostname `override_system_hostname`
 /// @param stopsFapolicyd `disable_fapolicyd`
 /// @param ntp `ntp_enabled`
@@ -15,6 +16,7 @@ import java.util.Optional;
 public record HostSetup(
     Map<String, Optional<String>> sysctls,
     List<String> packages,
+    List<String> files,
     boolean setsHostname,
     boolean stopsFapolicyd,
     boolean ntp,
@@ -22,11 +24,13 @@ public record HostSetup(
     List<String> unusable) {
   /// Kubespray's defaults.
   public static final HostSetup DEFAULT =
-      new HostSetup(Map.of(), List.of(), true, true, false, PackageProxy.NONE, List.of());
+      new HostSetup(
+          Map.of(), List.of(), List.of(), true, true, false, PackageProxy.NONE, List.of());
 
   public HostSetup {
     sysctls = Map.copyOf(sysctls);
     packages = List.copyOf(packages);
+    files = List.copyOf(files);
     unusable = List.copyOf(unusable);
   }
 }

@@ -37,6 +37,7 @@ final class HostSetupReader {
     return new HostSetup(
         sysctls(),
         packages(),
+        ExtraFilesVariable.of(inventory, host),
         flag("override_system_hostname", true),
         flag("disable_fapolicyd", true),
         flag("ntp_enabled", false),

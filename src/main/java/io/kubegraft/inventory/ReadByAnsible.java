@@ -45,7 +45,8 @@ final class ReadByAnsible {
             "etcd_member_name",
             "node_labels",
             "node_taints",
-            "kubegraft_extra_packages"));
+            "kubegraft_extra_packages",
+            ExtraFilesVariable.NAME));
     names.addAll(ClusterSpec.WISHES);
     return List.copyOf(names);
   }

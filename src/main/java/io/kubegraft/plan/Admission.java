@@ -204,6 +204,7 @@ final class Admission {
       outIf(EtcdCertificatePlan.unreachablePath(host, state, models));
     }
     Graft.AsNode as = new Graft.AsNode(donor, model, more);
+    outIf(steps(host, facts, as).troubleWithFiles());
     steps(host, facts, as)
         .networkNeedsEtcdCertificates()
         .ifPresent(daemonSet -> {

@@ -102,6 +102,13 @@ public final class Survey {
           .each(first, forks, host -> probe.look(host, asked))
           .forEach((name, outcome) -> hosts.put(name, seen(outcome)));
     }
+    Set<String> newcomers = Set.copyOf(first);
+    List<String> extras =
+        spec.hosts().stream()
+            .filter(host -> newcomers.contains(host.name()))
+            .flatMap(host -> host.setup().files().stream())
+            .distinct()
+            .toList();
     Gathered gathered = new Gathered(hosts);
     HostsToRead toRead = HostsToRead.then(spec, with(state, hosts), scope);
     for (int round = 1; round <= DONORS && !toRead.hosts().isEmpty(); round++) {
@@ -115,7 +122,7 @@ public final class Survey {
                   told(
                       host,
                       now,
-                      nodeName(spec, host.name()),
+                      () -> ModelProbe.read(host, nodeName(spec, host.name()), extras),
                       () -> probe.look(host, ofOthers),
                       hosts.containsKey(host.name())))
           .forEach(gathered::add);
@@ -344,12 +351,16 @@ public final class Survey {
       Optional<Problem> trouble) {}
 
   static Told told(
-      Host host, HostsToRead toRead, String node, Supplier<HostFacts> look, boolean seen) {
+      Host host,
+      HostsToRead toRead,
+      Supplier<NodeModel> node,
+      Supplier<HostFacts> look,
+      boolean seen) {
     Asking asking = new Asking();
     String name = host.name();
     return new Told(
         asking.ifIn(toRead.facts().contains(name) && !seen, look),
-        asking.ifIn(toRead.nodes().contains(name), () -> ModelProbe.read(host, node)),
+        asking.ifIn(toRead.nodes().contains(name), node),
         asking.ifIn(toRead.controlPlanes().contains(name), () -> ControlPlaneProbe.read(host)),
         asking.ifIn(toRead.etcd().contains(name), () -> EtcdProbe.read(host)),
         asking.trouble);

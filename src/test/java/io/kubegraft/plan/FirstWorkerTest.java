@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.Site;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.node.FirstWorker;
 import io.kubegraft.plan.role.Scope;
@@ -56,7 +57,8 @@ class FirstWorkerTest {
             "v1.20.2",
             false),
         Optional.of(
-            new NodeModel.OfControlPlane(List.of("k8s.gcr.io/kube-apiserver:v1.20.2"), asked)));
+            new NodeModel.OfControlPlane(List.of("k8s.gcr.io/kube-apiserver:v1.20.2"), asked)),
+        Site.NONE);
   }
 
   private static ModelFile file(String path) {

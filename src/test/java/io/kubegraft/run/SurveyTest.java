@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.observe.host.LocalHost;
+import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.plan.HostsToRead;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class SurveyTest {
         Survey.told(
             mute,
             toRead,
-            "node6",
+            () -> ModelProbe.read(mute, "node6"),
             () -> new HostProbe().look(mute, HostProbe.Ask.standard()),
             false);
 
@@ -38,7 +39,7 @@ class SurveyTest {
         Survey.told(
             mute,
             toRead,
-            "node6",
+            () -> ModelProbe.read(mute, "node6"),
             () -> new HostProbe().look(mute, HostProbe.Ask.standard()),
             false);
 

@@ -156,6 +156,17 @@ public final class CopyRoutes {
     }
   }
 
+  /// Ends when the host sends none of these goods any more.
+  ///
+  /// @param kind how the names of the goods begin
+  public void stopServing(String kind, Host host) {
+    try {
+      sources.withdraw(kind, host);
+    } catch (InterruptedException e) {
+      throw Copy.interrupted(e);
+    }
+  }
+
   private static int sessions(Host host) {
     String allowed = host.run(SESSIONS, LOOK).stdout().strip();
     return allowed.matches("\\d{1,9}") ? Integer.parseInt(allowed) : SSHD_DEFAULT;

@@ -1,6 +1,5 @@
 package io.kubegraft.graft.copy;
 
-import java.util.stream.Collectors;
 import io.kubegraft.plan.step.Identity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Turns a donor's file into its newcomer's.
 ///
@@ -115,7 +115,10 @@ public final class Rewrite {
       Matcher entry = Pattern.compile(address(address) + "[^\\s,\"']*").matcher(list);
       if (entry.find()) {
         String separator = list.startsWith("IPAddressAllow") ? " " : ",";
-        return list.substring(0, entry.end()) + separator + to.address() + list.substring(entry.end());
+        return list.substring(0, entry.end())
+            + separator
+            + to.address()
+            + list.substring(entry.end());
       }
     }
     return list;

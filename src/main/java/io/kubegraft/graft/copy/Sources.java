@@ -103,9 +103,7 @@ final class Sources {
     List<Source> all =
         byGoods.computeIfAbsent(goods, _ -> new ArrayList<>(List.of(new Source(donor, true))));
     while (true) {
-      // Others need not wait for a copy that hardly goes on. It keeps what it has.
-      List<Place> slow = taken.stream().filter(Place::isHardlyUsed).toList();
-      slow.forEach(Place::close);
+      closeSlowPlaces();
       var free =
           all.stream()
               .filter(source -> source.donor || !fromDonor)
@@ -117,6 +115,30 @@ final class Sources {
         return new Place(free.get());
       }
       wait(LOOK_MILLIS);
+    }
+  }
+
+  /// Others need not wait for a copy that hardly goes on. It keeps what it has.
+  private void closeSlowPlaces() {
+    taken.stream().filter(Place::isHardlyUsed).toList().forEach(Place::close);
+  }
+
+  /// The newcomer gets no more requests for these goods; waits for the copies that it is sending.
+  ///
+  /// @param kind how the names of the goods begin
+  synchronized void withdraw(String kind, Host host) throws InterruptedException {
+    List<Source> gone = new ArrayList<>();
+    byGoods.forEach((goods, all) -> {
+      if (goods.startsWith(kind)) {
+        all.stream()
+            .filter(source -> !source.donor && source.host.name().equals(host.name()))
+            .forEach(gone::add);
+        all.removeAll(gone);
+      }
+    });
+    while (gone.stream().anyMatch(source -> source.serving > 0)) {
+      wait(LOOK_MILLIS);
+      closeSlowPlaces();
     }
   }
 

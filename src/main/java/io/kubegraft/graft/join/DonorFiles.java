@@ -4,6 +4,7 @@ import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,20 +14,29 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DonorFiles {
   private static final Duration FRESH = Duration.ofMinutes(1);
 
-  private final Map<String, Look> looks = new ConcurrentHashMap<>();
+  private final Map<Question, Look> looks = new ConcurrentHashMap<>();
 
   public NodeModel of(Host donor) {
-    return looks.computeIfAbsent(donor.name(), _ -> new Look()).at(donor);
+    return of(donor, List.of());
   }
+
+  /// @param extras paths of `kubegraft_extra_files`; their files are among the answer's
+  public NodeModel of(Host donor, List<String> extras) {
+    return looks
+        .computeIfAbsent(new Question(donor.name(), extras), _ -> new Look())
+        .at(donor, extras);
+  }
+
+  private record Question(String donor, List<String> extras) {}
 
   /// One at a time: whoever comes meanwhile waits for the same answer.
   private static final class Look {
     private Optional<NodeModel> found = Optional.empty();
     private long when;
 
-    synchronized NodeModel at(Host donor) {
+    synchronized NodeModel at(Host donor, List<String> extras) {
       if (found.isEmpty() || System.nanoTime() - when > FRESH.toNanos()) {
-        found = Optional.of(ModelProbe.read(donor, donor.name()));
+        found = Optional.of(ModelProbe.read(donor, donor.name(), extras).withExtras(extras));
         when = System.nanoTime();
       }
       return found.orElseThrow();

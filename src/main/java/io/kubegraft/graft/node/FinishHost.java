@@ -1,5 +1,6 @@
 package io.kubegraft.graft.node;
 
+import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.graft.step.Reachability;
 import io.kubegraft.graft.step.StepException;
@@ -14,17 +15,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /// Brings what Kubespray does to a host last. A resolver that doesn't answer would hold up every
-/// look-up on the host, so its file is written when the cluster's DNS answers from there, and what
-/// was there is kept beside it, as Ansible keeps it.
+/// look-up on the host, so its files are written when the cluster's DNS answers from there, and the
+/// step is done when the host resolves the name of a Service. The old /etc/resolv.conf is kept
+/// beside the new one, as Ansible keeps it.
 public final class FinishHost implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration DNS_LIMIT = Duration.ofMinutes(5);
-  private static final String RESOLV_CONF = "/etc/resolv.conf";
+  private static final Duration LOOK_UP_LIMIT = Duration.ofSeconds(45);
+  private static final String RESOLV_CONF = ResolvConf.PATH;
   private static final String ADMIN = "/etc/kubernetes/admin.conf";
   private static final String KUBECONFIG = "/root/.kube/config";
   private static final String KEEP_OLD =
@@ -36,11 +40,27 @@ public final class FinishHost implements Work {
   private final Host newcomer;
   private final Finish action;
   private final Supplier<Optional<PodTrouble.Blocked>> blocked;
+  private final HostDns dns;
+  private final Brought brought;
+  private final Duration lookUpLimit;
   private String donorsResolver = "";
 
   /// @param blocked what keeps pods away from the node, on whom the cluster's DNS depends there
   public FinishHost(
       Host donor, Host newcomer, Finish action, Supplier<Optional<PodTrouble.Blocked>> blocked) {
+    this(donor, newcomer, action, blocked, LOOK_UP_LIMIT);
+  }
+
+  /// For tests, which don't wait for long.
+  FinishHost(
+      Host donor,
+      Host newcomer,
+      Finish action,
+      Supplier<Optional<PodTrouble.Blocked>> blocked,
+      Duration lookUpLimit) {
+    this.lookUpLimit = lookUpLimit;
+    this.dns = new HostDns(donor, newcomer, action);
+    this.brought = new Brought(newcomer);
     this.blocked = blocked;
     this.donor = donor;
     this.newcomer = newcomer;
@@ -49,8 +69,17 @@ public final class FinishHost implements Work {
 
   @Override
   public boolean check() {
-    donorsResolver = action.resolver() ? text(donor, RESOLV_CONF).orElse("") : "";
-    return resolverIsRight() && kubeconfigIsRight();
+    donorsResolver = action.resolver() ? HostDns.text(donor, RESOLV_CONF).orElse("") : "";
+    if (action.resolver()
+        && ResolvConf.servers(donorsResolver).isEmpty()
+        && donor.read(DnsClient.DHCLIENT.file()).isPresent()) {
+      donorsResolver = DnsSettings.asResolvConf(dns.donors(DnsClient.DHCLIENT));
+    }
+    return resolverIsRight()
+        && kubeconfigIsRight()
+        && dns.missing().isEmpty()
+        && !brought.needsReload()
+        && dns.unresolved().isEmpty();
   }
 
   @Override
@@ -71,10 +100,11 @@ public final class FinishHost implements Work {
           LIMIT);
       written.add(KUBECONFIG);
     }
+    // Before /etc/resolv.conf changes: the host's own servers are read from it.
+    Map<String, String> settings = dns.missing();
     if (!resolverIsRight()) {
       String text = wantedResolver().orElseThrow(this::noBlock);
       String first = ResolvConf.servers(donorsResolver).getFirst();
-      progress.at("waiting for the cluster's DNS, " + first);
       awaitDns(first, progress);
       // Whoever made it a link since the plan was made writes it from now on.
       newcomer.must(
@@ -83,17 +113,36 @@ public final class FinishHost implements Work {
               + "if [ -L %1$s ]; then echo '%1$s is a link now' >&2; exit 1; fi\nkeep_old %1$s\n"
                   .formatted(RESOLV_CONF),
           LIMIT);
+      brought.remember(List.of(RESOLV_CONF));
       newcomer.write(RESOLV_CONF, text.getBytes(StandardCharsets.UTF_8), FileMode.root("644"));
       newcomer.must(
           "if command -v restorecon >/dev/null 2>&1; then restorecon -F " + RESOLV_CONF + "; fi\n",
           LIMIT);
       written.add(RESOLV_CONF);
     }
-    return String.join(" and ", written) + " written";
+    if (!settings.isEmpty()) {
+      // A server that does not answer the donor either is no fault of this host.
+      dns.firstServer()
+          .filter(server -> reach(donor, endpoint(server)).equals(Optional.of(Reach.OPEN)))
+          .ifPresent(server -> awaitDns(server, progress));
+      dns.write(settings);
+      written.addAll(settings.keySet());
+    }
+    brought.reload();
+    return written.isEmpty() ? "DNS settings checked" : String.join(" and ", written) + " written";
+  }
+
+  private static String endpoint(String server) {
+    return (server.contains(":") ? "[" + server + "]" : server) + ":53";
+  }
+
+  private static Optional<Reach> reach(Host from, String endpoint) {
+    return Optional.ofNullable(Reachability.tried(from, List.of(endpoint)).get(endpoint));
   }
 
   private void awaitDns(String server, Progress progress) {
-    String endpoint = (server.contains(":") ? "[" + server + "]" : server) + ":53";
+    progress.at("waiting for the cluster's DNS, " + server);
+    String endpoint = endpoint(server);
     AtomicReference<Next> next =
         new AtomicReference<>(
             Next.kubectl("-n kube-system get pods -o wide -l k8s-app=kube-dns").thenApply());
@@ -110,8 +159,7 @@ public final class FinishHost implements Work {
 
   /// @param next told how to see more of what is in the way
   private Optional<String> dnsIsAway(String endpoint, AtomicReference<Next> next) {
-    Optional<Reach> tried =
-        Optional.ofNullable(Reachability.tried(newcomer, List.of(endpoint)).get(endpoint));
+    Optional<Reach> tried = reach(newcomer, endpoint);
     if (tried.equals(Optional.of(Reach.OPEN))) {
       return Optional.empty();
     }
@@ -119,7 +167,9 @@ public final class FinishHost implements Work {
     pods.ifPresent(trouble -> next.set(trouble.next().thenApply()));
     return Optional.of(
         newcomer.name()
-            + ": the cluster's DNS (the first server in /etc/resolv.conf of "
+            + ": the cluster's DNS (the first server in "
+            + (action.resolver() ? RESOLV_CONF : action.dnsClients().getFirst().file())
+            + " of "
             + donor.name()
             + ") does not answer: "
             + tried
@@ -144,15 +194,35 @@ public final class FinishHost implements Work {
           newcomer.name() + ": " + KUBECONFIG + " is not a copy of " + ADMIN,
           Next.on(newcomer.name(), "ls -l /root/.kube").thenApply());
     }
+    dns.missing().keySet().stream()
+        .findFirst()
+        .ifPresent(path -> {
+          throw new StepException(
+              Code.NODE_FILE,
+              newcomer.name() + ": " + path + " does not have the content that was just written",
+              Next.on(newcomer.name(), "ls -l " + path).thenApply());
+        });
+    new Waiting(lookUpLimit, Duration.ofSeconds(1), progress)
+        .until(
+            () ->
+                dns.unresolved()
+                    .map(name ->
+                        "%s has the DNS settings of %s, but can't resolve %s, and %2$s can"
+                            .formatted(newcomer.name(), donor.name(), name)),
+            Code.NODE_FILE,
+            Next.on(newcomer.name(), "grep -v '^#' /etc/resolv.conf /etc/nsswitch.conf")
+                .as("compare with " + donor.name() + "; DNS needs port 53/udp, too")
+                .thenApply());
   }
 
   private boolean resolverIsRight() {
     return !action.resolver()
-        || (!donorsResolver.isEmpty() && wantedResolver().equals(text(newcomer, RESOLV_CONF)));
+        || (!donorsResolver.isEmpty()
+            && wantedResolver().equals(HostDns.text(newcomer, RESOLV_CONF)));
   }
 
   private Optional<String> wantedResolver() {
-    return ResolvConf.forNewcomer(donorsResolver, text(newcomer, RESOLV_CONF).orElse(""));
+    return ResolvConf.forNewcomer(donorsResolver, HostDns.text(newcomer, RESOLV_CONF).orElse(""));
   }
 
   private StepException noBlock() {
@@ -170,9 +240,5 @@ public final class FinishHost implements Work {
                     .formatted(ADMIN, KUBECONFIG),
                 LIMIT)
             .ok();
-  }
-
-  private static Optional<String> text(Host host, String path) {
-    return host.read(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
 }

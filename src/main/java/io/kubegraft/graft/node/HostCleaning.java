@@ -115,6 +115,8 @@ public final class HostCleaning implements Work {
 
   private void deleteKeys() {
     host.must("# delete the cluster's keys\n" + ROOT + KEYS, LIMIT);
+    // Registries' keys are among the site's files.
+    new Brought(host).takeAway();
   }
 
   /// The cluster's DNS doesn't answer a host that has left.
@@ -123,6 +125,8 @@ public final class HostCleaning implements Work {
         host.must(
                 """
                 # find the cluster's DNS servers
+                # A link leads to another program's file.
+                [ ! -L /etc/resolv.conf ] || exit 0
                 sed -n '/^clusterDNS:/,/^[^-]/s/^- *//p' /var/lib/kubelet/config.yaml 2>/dev/null
                 exit 0
                 """,

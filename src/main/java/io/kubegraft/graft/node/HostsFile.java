@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// What a newcomer gets in /etc/hosts: the block that Kubespray (up to 2.28) keeps there, with a
-/// line for itself, and the lines by which the API is found. The rest of the file stays as it is.
+/// line for itself, and the lines by which the API and the registries are found. The rest of the
+/// file stays as it is.
 final class HostsFile {
   static final String PATH = "/etc/hosts";
 
@@ -26,13 +27,9 @@ final class HostsFile {
     if (donor.hostsBlock().isEmpty() && lines.isEmpty()) {
       return Optional.empty();
     }
-    String text =
-        newcomer
-            .read(PATH)
-            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-            .orElse("127.0.0.1 localhost\n");
+    String text = read(newcomer);
     for (String line : lines) {
-      text = withLine(text, line);
+      text = withLine(text, line, lines);
     }
     if (!donor.hostsBlock().isEmpty()) {
       Set<String> block = new LinkedHashSet<>(donor.hostsBlock());
@@ -42,8 +39,19 @@ final class HostsFile {
     return Optional.of(text);
   }
 
+  static String read(Host host) {
+    return host.read(PATH)
+        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        .orElse("127.0.0.1 localhost\n");
+  }
+
   /// The names of the line mean its address and no other.
   static String withLine(String file, String line) {
+    return withLine(file, line, List.of(line));
+  }
+
+  /// @param wanted lines that stay: a name may have an address of each family
+  private static String withLine(String file, String line, List<String> wanted) {
     List<String> names = words(line).subList(1, words(line).size());
     StringBuilder text = new StringBuilder();
     boolean there = false;
@@ -52,7 +60,8 @@ final class HostsFile {
       if (words.equals(words(line))) {
         there = true;
         text.append(old).append('\n');
-      } else if (words.stream().skip(1).noneMatch(names::contains)) {
+      } else if (words.stream().skip(1).noneMatch(names::contains)
+          || wanted.contains(String.join(" ", words))) {
         text.append(old).append('\n');
       } else if (words.stream().skip(1).anyMatch(name -> !names.contains(name))) {
         text.append(

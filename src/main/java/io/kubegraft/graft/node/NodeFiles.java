@@ -16,6 +16,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.node.FirstWorker;
 import io.kubegraft.plan.node.KubeletEnv;
 import io.kubegraft.plan.node.NodeFile;
+import io.kubegraft.plan.node.Registries;
 import io.kubegraft.plan.step.Action.CopyNodeFiles;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.problem.Code;
@@ -34,17 +35,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Brings the donor's node files to a newcomer.
 ///
 /// Texts (small, not executable) pass through memory, are rewritten and searched for what is left
-/// of the donor's identity; one trace, and nothing is written. Programs go as they are, in one
-/// stream from the donor to the newcomer. Whatever is there already with the same content is not
-/// sent again. A text is replaced whole; a program that was cut off is found by its size or its
-/// SHA-256 and sent again.
+/// of the donor's identity; one trace, and nothing is written. Programs and the site's files go as
+/// they are, in one stream from the donor to the newcomer. Whatever is there already with the same
+/// content is not sent again. A text is replaced whole; a program that was cut off is found by its
+/// size or its SHA-256 and sent again.
 public final class NodeFiles implements Work {
+  /// How the names of what is copied here begin, for {@link CopyRoutes}.
+  static final String PROGRAMS = "programs of ";
+
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final CopyRoutes routes;
@@ -53,6 +59,7 @@ public final class NodeFiles implements Work {
   private final Host newcomer;
   private final CopyNodeFiles action;
   private final Registration registration;
+  private final Brought brought;
 
   /// What the check found, for `act` to work off.
   private Need need = Need.NOTHING;
@@ -65,11 +72,20 @@ public final class NodeFiles implements Work {
     this.newcomer = newcomer;
     this.action = action;
     this.registration = new Registration(action.labels(), action.taints());
+    this.brought = new Brought(newcomer);
   }
 
   @Override
   public boolean check() {
-    NodeModel all = donors.of(donor);
+    NodeModel all = donors.of(donor, action.extras());
+    all.extras(action.extras())
+        .forEach((path, extra) ->
+            extra
+                .trouble()
+                .ifPresent(why -> {
+                  throw new StepException(
+                      Code.COPY_FAILED, donor.name() + ": " + path + " " + why, Next.plan());
+                }));
     NodeModel read =
         all.with(
             all.files().stream()
@@ -107,7 +123,17 @@ public final class NodeFiles implements Work {
                 .filter(file -> file.kind() != ModelFile.Kind.FILE)
                 .filter(file -> !present.isLike(file))
                 .toList());
-    return need.isEmpty();
+    return need.isEmpty() && !brought.needsReload() && notTrusted().isEmpty();
+  }
+
+  /// CAs that it got, that the donor trusts and it does not.
+  private List<String> notTrusted() {
+    return TrustedCas.notTrusted(
+        newcomer,
+        need.model().files().stream()
+            .map(ModelFile::path)
+            .filter(need.model().site().trusted()::contains)
+            .toList());
   }
 
   /// @param texts get those that are made, too
@@ -128,6 +154,7 @@ public final class NodeFiles implements Work {
 
   @Override
   public String act(Progress progress) {
+    remember();
     progress.at("creating users and folders");
     frame();
     if (!need.programs().isEmpty()) {
@@ -135,6 +162,7 @@ public final class NodeFiles implements Work {
     }
     progress.at("writing configuration files");
     write();
+    brought.reload();
     return "configuration files: %d, programs: %d%s"
         .formatted(
             need.texts().size(),
@@ -143,6 +171,16 @@ public final class NodeFiles implements Work {
                 .detour(donor, newcomer)
                 .map(why -> " (through this machine: " + why + ")")
                 .orElse(""));
+  }
+
+  /// Before anything is written.
+  private void remember() {
+    Set<String> site = need.model().site().paths();
+    // Also those that need no copy: a file that the host has just like the donor is its own.
+    brought.remember(
+        need.model().files().stream().map(ModelFile::path).filter(site::contains).toList());
+    Optional.ofNullable(need.texts().get(HostsFile.PATH))
+        .ifPresent(text -> brought.rememberHosts(HostsFile.read(newcomer), text));
   }
 
   @Override
@@ -163,6 +201,14 @@ public final class NodeFiles implements Work {
       }
     }
     routes.has(goods(), newcomer);
+    List<String> notTrusted = notTrusted();
+    if (!notTrusted.isEmpty()) {
+      throw new StepException(
+          Code.NODE_FILE,
+          "%s: these CAs were copied, and %s trusts them, but they are not in this host's bundle: %s"
+              .formatted(newcomer.name(), donor.name(), String.join(", ", notTrusted)),
+          Next.words("install the package ca-certificates on " + newcomer.name()).thenApply());
+    }
     for (var text : need.texts().entrySet()) {
       byte[] wanted = text.getValue().getBytes(StandardCharsets.UTF_8);
       byte[] found = newcomer.read(text.getKey()).orElse(new byte[0]);
@@ -177,13 +223,18 @@ public final class NodeFiles implements Work {
   }
 
   private String goods() {
-    return (action.firstWorker() ? "a worker's programs of " : "programs of ") + donor.name();
+    return PROGRAMS
+        + donor.name()
+        + (action.firstWorker() ? " for a worker " : " ")
+        + action.extras();
   }
 
   /// The newcomer's texts, by path: the donor's, rewritten.
   private Map<String, String> texts(NodeModel model) {
     List<ModelFile> candidates =
-        model.files().stream().filter(file -> NodeFile.isRead(file, model)).toList();
+        model.files().stream()
+            .filter(file -> NodeFile.isRead(file, model) || isWorkersCalicoctl(file.path()))
+            .toList();
     String script =
         "# read the configuration files\nfor f in "
             + Shell.words(candidates.stream().map(ModelFile::path).toList())
@@ -195,7 +246,8 @@ public final class NodeFiles implements Work {
           donor.name() + ": its files changed while they were read",
           Next.apply());
     }
-    Rewrite rewrite = new Rewrite(action.from(), action.to());
+    Rewrite rewrite =
+        new Rewrite(action.from(), action.to(), Registries.onDonor(model, action.from()));
     KubeletEnv none = new KubeletEnv("", model.kubelet().unit());
     Map<String, String> texts = new LinkedHashMap<>();
     List<String> traces = new ArrayList<>();
@@ -213,6 +265,10 @@ public final class NodeFiles implements Work {
       Optional<String> read = Texts.decode(bytes);
       if (read.isEmpty()) {
         // Not a text, whatever its size: it goes with the programs, as it is.
+        continue;
+      }
+      if (isWorkersCalicoctl(path)) {
+        texts.put(path, FirstWorker.calicoctl(read.get()));
         continue;
       }
       String text =
@@ -248,6 +304,10 @@ public final class NodeFiles implements Work {
     HostsFile.wanted(model, rewrite, action.hostsLines(), newcomer)
         .ifPresent(text -> texts.put(HostsFile.PATH, text));
     return texts;
+  }
+
+  private boolean isWorkersCalicoctl(String path) {
+    return action.firstWorker() && path.endsWith("/calicoctl.sh");
   }
 
   private String kubeletEnv(String donors, NodeModel model, Rewrite rewrite) {
@@ -320,6 +380,15 @@ public final class NodeFiles implements Work {
                       Base64.getMimeEncoder(76, new byte[] {'\n'})
                           .encodeToString(text.getBytes(StandardCharsets.UTF_8))));
         });
+    // tar keeps the number of an owner that has no name. chown would clear a setuid bit.
+    need.programs().stream()
+        .filter(file -> file.mode().length() <= 3)
+        .collect(
+            Collectors.groupingBy(
+                file -> file.owner() + ":" + file.group(),
+                Collectors.mapping(ModelFile::path, Collectors.toList())))
+        .forEach((owner, paths) ->
+            script.append("chown %s %s\n".formatted(Shell.quote(owner), Shell.words(paths))));
     String written =
         Shell.words(
             Stream.concat(
@@ -327,10 +396,11 @@ public final class NodeFiles implements Work {
                 .toList());
     script.append("sync ").append(written).append(" 2>/dev/null || sync\n");
     script.append("systemctl daemon-reload\n");
-    script.append(TrustedCas.update(need.texts().keySet()));
-    script.append("if command -v restorecon >/dev/null 2>&1; then restorecon -F ");
-    script.append(written);
-    script.append("; fi\n");
+    if (!written.isEmpty()) {
+      script.append("if command -v restorecon >/dev/null 2>&1; then restorecon -F ");
+      script.append(written);
+      script.append("; fi\n");
+    }
     newcomer.must(script.toString(), LIMIT);
   }
 

@@ -46,9 +46,7 @@ public final class OwnNames implements Work {
   }
 
   private String text() {
-    return host.read(HostsFile.PATH)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElse("127.0.0.1 localhost\n");
+    return HostsFile.read(host);
   }
 
   private String wanted() {
@@ -70,6 +68,7 @@ public final class OwnNames implements Work {
             Next.on(host.name(), "crictl ps -a")
                 .as("its API server or its local proxy must run")
                 .thenApply());
+    new Brought(host).rememberHosts(text(), wanted());
     host.write(
         HostsFile.PATH, wanted().getBytes(StandardCharsets.UTF_8), host.modeOf(HostsFile.PATH));
     host.must(PODS, LIMIT);

@@ -13,6 +13,8 @@ import java.util.Set;
 /// donor: they may be another site's, and no host must lose the resolver that it has. Outside the
 /// block nothing names a server or a domain, as Kubespray leaves it.
 final class ResolvConf {
+  static final String PATH = "/etc/resolv.conf";
+
   private static final String BEGIN = "# Ansible entries BEGIN";
   private static final String END = "# Ansible entries END";
 
@@ -21,6 +23,11 @@ final class ResolvConf {
   /// The servers of a donor's block, in its order; empty if there is no such block.
   static List<String> servers(String donor) {
     return values(block(donor), "nameserver");
+  }
+
+  /// The servers of a whole file.
+  static List<String> allServers(String file) {
+    return values(file.lines().toList(), "nameserver");
   }
 
   /// @param own the newcomer's file as it is

@@ -31,7 +31,9 @@ public final class RuntimeStart implements Work {
         [ "$(property NeedDaemonReload)" = no ] || exit 1
         pid=$(property MainPID)
         path=$(property FragmentPath)
-        for f in "$path" /etc/containerd/config.toml /proc/"$pid"/exe; do
+        # It reads the trusted CAs only once.
+        for f in "$path" /etc/containerd/config.toml /proc/"$pid"/exe /etc/ssl/certs/ca-certificates.crt \\
+          /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem; do
           [ -e "$f" ] || continue
           [ "$(stat -L -c %%Z "$f")" -le "$(stat -c %%Y /proc/"$pid")" ] || exit 1
         done

@@ -5,14 +5,17 @@ import io.kubegraft.cluster.Linked;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.cluster.Site;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +32,34 @@ public final class ModelProbe {
 
   /// @param node the donor's node name
   public static NodeModel read(Host donor, String node) {
-    return parse(donor.name(), node, donor.must(script(), LIMIT));
+    return read(donor, node, List.of());
+  }
+
+  /// @param extras paths of `kubegraft_extra_files`
+  public static NodeModel read(Host donor, String node, Collection<String> extras) {
+    return parse(donor.name(), node, donor.must(script(extras), LIMIT));
   }
 
   static String script() {
+    return script(List.of());
+  }
+
+  private static String script(Collection<String> extras) {
     return "# read the configuration of the node\n"
-        + Stream.of("linked.sh", "reads.sh", "owners.sh", "model.sh")
+        + Stream.of(
+                "linked.sh",
+                "reads.sh",
+                "trusts.sh",
+                "site.sh",
+                "extra.sh",
+                "owners.sh",
+                "model.sh")
             .map(Script::named)
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+        + extras.stream()
+            .map(path -> "extra " + Shell.quote(path) + "\n")
+            .collect(Collectors.joining())
+        + "echo end\n";
   }
 
   static NodeModel parse(String host, String node, String output) {
@@ -61,7 +84,8 @@ public final class ModelProbe {
     Map<String, List<String>> owns = new TreeMap<>();
     List<Linked> linked = new ArrayList<>();
     List<String> ofControlPlane = new ArrayList<>();
-    for (String line : lines.subList(0, lines.size() - 1)) {
+    SiteLines site = new SiteLines(lines.subList(0, lines.size() - 1));
+    for (String line : site.beforeExtras()) {
       int space = line.indexOf(' ');
       String key = space < 0 ? line : line.substring(0, space);
       String value = space < 0 ? "" : line.substring(space + 1);
@@ -112,6 +136,9 @@ public final class ModelProbe {
               + ")",
           Next.on(host, "dpkg -S " + unit + " || rpm -qf " + unit));
     }
+    Site ofSite = site.site();
+    // A registry's key is the cluster's, wherever it lies.
+    stays.keySet().removeAll(ofSite.paths());
     boolean controlPlane = single.containsKey("controlplane");
     return new NodeModel(
         node,
@@ -157,7 +184,8 @@ public final class ModelProbe {
             ? Optional.of(
                 new NodeModel.OfControlPlane(
                     ofControlPlane.stream().sorted().distinct().toList(), said(single, "asked")))
-            : Optional.empty());
+            : Optional.empty(),
+        ofSite);
   }
 
   /// Where /lib leads to /usr/lib, a package may spell a path as the host doesn't.
@@ -208,7 +236,7 @@ public final class ModelProbe {
 
   /// `regular file|755|root|root|105107456|/usr/local/bin/kubelet`; where a link points was said
   /// before.
-  private static ModelFile file(String text, Map<String, String> links) {
+  static ModelFile file(String text, Map<String, String> links) {
     String[] fields = text.split("\\|", 6);
     String path = fields[5];
     ModelFile.Kind kind =
@@ -221,9 +249,15 @@ public final class ModelProbe {
         path,
         kind,
         fields[1],
-        fields[2],
-        fields[3],
+        account(fields[2], fields[1]),
+        account(fields[3], fields[1]),
         kind == ModelFile.Kind.FILE ? Long.parseLong(fields[4]) : 0,
         kind == ModelFile.Kind.LINK ? Optional.ofNullable(links.get(path)) : Optional.empty());
+  }
+
+  /// A file out of an archive often belongs to a number that no account has. Its copy is root's,
+  /// unless that would let a program run as root.
+  private static String account(String name, String mode) {
+    return name.equals("UNKNOWN") && mode.length() <= 3 ? "root" : name;
   }
 }

@@ -67,8 +67,9 @@ public final class Needs {
     return needs;
   }
 
-  /// The flag has the last word. An empty one hands nothing on.
-  private static Optional<String> resolvConf(NodeModel model) {
+  /// The file that its kubelet hands on to pods, if it names one. The flag has the last word; an
+  /// empty one hands nothing on.
+  public static Optional<String> resolvConf(NodeModel model) {
     Matcher flag = RESOLV_CONF.matcher(model.kubelet().env());
     return flag.find()
         ? Optional.of(flag.group(1)).filter(path -> !path.isEmpty())

@@ -27,13 +27,15 @@ import java.util.stream.Stream;
 public record FirstWorker(NodeModel model, Optional<LocalProxy> proxy) {
   private static final String SCHEME = "https://";
 
-  /// etcd's CA among those that the host trusts, and kubectl's completion.
+  /// etcd's CA among those that the host trusts, kubectl's completion, and helm.
   private static final Set<String> OF_CONTROL_PLANES =
       Set.of(
           "/usr/local/share/ca-certificates/etcd-ca.crt",
           "/etc/pki/ca-trust/source/anchors/etcd-ca.crt",
           "/etc/pki/trust/anchors/etcd-ca.pem",
-          "/etc/bash_completion.d/kubectl.sh");
+          "/etc/bash_completion.d/kubectl.sh",
+          "/usr/local/bin/helm",
+          "/opt/bin/helm");
 
   /// Up to 2.26 Kubespray had a control plane reserve other amounts than a worker. From 2.27 on
   /// they are the same, and what is reserved has two lines more.
@@ -104,6 +106,11 @@ public record FirstWorker(NodeModel model, Optional<LocalProxy> proxy) {
       text = reserve.ofWorker(text);
     }
     return text;
+  }
+
+  /// A control plane's calicoctl.sh with the kubeconfig that Kubespray names on workers.
+  public static String calicoctl(String script) {
+    return script.replace("kubernetes/admin.conf", "cni/net.d/calico-kubeconfig");
   }
 
   private record Reserve(

@@ -12,10 +12,12 @@ public final class NodeFile {
 
   private NodeFile() {}
 
-  /// Whether it may be a text in which something is rewritten; programs never are.
+  /// Whether it may be a text in which something is rewritten; programs and the site's files never
+  /// are.
   public static boolean isRead(ModelFile file, NodeModel model) {
     return file.kind() == ModelFile.Kind.FILE
         && file.size() <= TEXT_LIMIT
+        && !model.site().paths().contains(file.path())
         && !isUnder(model.binDir(), file)
         && !isUnder("/opt/cni/bin", file);
   }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 ///
 /// @param needed without these nothing starts: the pause image and those of the static pods,
 ///   whether the donor lends them or not
-/// @param useful what its DaemonSets run, and CoreDNS, whose next replica may be placed there; as far
-///   as the donor lends it
+/// @param useful what its DaemonSets run, and CoreDNS, whose next replica may be placed there; as
+///   far as the donor lends it
 /// @param notLent of all of these, what the donor doesn't lend
 record NodeImages(List<String> needed, List<String> useful, List<String> notLent) {
   static NodeImages of(NodeModel model, Collection<DaemonSet> daemonSets) {

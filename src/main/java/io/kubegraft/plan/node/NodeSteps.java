@@ -13,10 +13,12 @@ import io.kubegraft.plan.role.ControlPlaneTaints;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.role.HostsLines;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
@@ -59,7 +61,8 @@ public final class NodeSteps {
     this.facts = node.facts();
     this.donor = node.donor();
     this.first = FirstWorker.of(node, spec, state);
-    this.model = first.map(FirstWorker::model).orElse(node.model());
+    this.model =
+        first.map(FirstWorker::model).orElse(node.model()).withExtras(host.setup().files());
     this.daemonSets =
         state.daemonSets().stream()
             .filter(set -> set.wants(allLabels(), node.taints()))
@@ -113,10 +116,11 @@ public final class NodeSteps {
                         .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
                         .map(MadeFile::planned))
                 .toList(),
-            BalancerNames.lines(model, spec, state),
+            hostsLines(),
             first.isPresent(),
             made(),
-            installed().flatMap(it -> it.files().stream()).toList()),
+            installed().flatMap(it -> it.files().stream()).toList(),
+            host.setup().files()),
         (first.isPresent() ? "there is no Ready worker; " : "")
             + donor.name()
             + " is a Ready "
@@ -124,6 +128,30 @@ public final class NodeSteps {
             + " with the same architecture"
             + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
         List.of(before));
+  }
+
+  /// A name of the API leads where `BalancerNames` says, also if a registry has the same name.
+  private List<String> hostsLines() {
+    List<String> api = BalancerNames.lines(model, spec, state);
+    return Stream.concat(
+            api.stream(),
+            Registries.hostsLines(model, node.from()).stream()
+                .filter(line -> HostsLines.addresses(line.split(" ")[1], api).isEmpty()))
+        .toList();
+  }
+
+  /// Why it can't be a node with its donor's files.
+  public Optional<LeftOut> troubleWithFiles() {
+    return extras().trouble().or(() -> dns().trouble());
+  }
+
+  private ExtraPaths extras() {
+    return new ExtraPaths(host.name(), host.setup().files(), model);
+  }
+
+  private NodeDns dns() {
+    HostFacts ofDonor = state.facts(donor.name()).orElseThrow();
+    return new NodeDns(host.name(), facts.kept().resolver(), ofDonor.kept().resolver(), model);
   }
 
   /// Packages that bring what would be copied otherwise.
@@ -225,14 +253,22 @@ public final class NodeSteps {
   /// What is done to the host last; nothing where the donor shows none of it.
   public Optional<Step> finish(StepList steps, Step kubelet) {
     HostFacts.Kept donors = state.facts(donor.name()).orElseThrow().kept();
-    boolean resolver = hasResolver(donors) && facts.kept().resolver().keeper().isEmpty();
+    NodeDns dns = dns();
+    boolean resolver = dns.writesResolvConf() || !dns.clients().isEmpty();
     boolean kubeconfig =
         node.controlPlane() && donors.files().getOrDefault(ROOTS_KUBECONFIG, false);
     return resolver || kubeconfig
         ? Optional.of(
             steps.add(
                 host.name(),
-                new Action.Finish(donor.name(), host.nodeName(), resolver, kubeconfig),
+                new Action.Finish(
+                    donor.name(),
+                    host.nodeName(),
+                    dns.writesResolvConf(),
+                    kubeconfig,
+                    dns.clients(),
+                    Optional.of("kubernetes.default.svc." + state.settings().dnsDomain())
+                        .filter(_ -> dns.resolvesServices())),
                 resolver
                     ? "the host can then resolve the cluster's names; written once the cluster's"
                         + " DNS answers there"
@@ -241,24 +277,18 @@ public final class NodeSteps {
         : Optional.empty();
   }
 
-  /// Whether Kubespray wrote the donor's resolv.conf, and nobody writes over it.
-  private static boolean hasResolver(HostFacts.Kept donor) {
-    return donor.resolver().ofKubespray() && donor.resolver().keeper().isEmpty();
-  }
-
   /// What the operator should know of the host and what no step does.
   public List<Note> notes() {
     List<Note> notes = new ArrayList<>();
     HostFacts ofDonor = state.facts(donor.name()).orElseThrow();
-    String keeper = facts.kept().resolver().keeper();
-    if (hasResolver(ofDonor.kept()) && !keeper.isEmpty()) {
+    notes.addAll(dns().notes());
+    notes.addAll(extras().notes());
+    List<String> registries = Registries.onDonor(model, node.from());
+    if (!registries.isEmpty()) {
       notes.add(
           new Note(
-              host.name()
-                  + ": another program manages its /etc/resolv.conf ("
-                  + keeper
-                  + "), so kubegraft does not change it. Pods use the cluster's DNS; the host"
-                  + " itself keeps its current DNS servers"));
+              "new nodes pull images from or through %s itself (%s), as its configuration says"
+                  .formatted(donor.name(), String.join(", ", registries))));
     }
     facts.firewalls().stream()
         .filter(ofDonor.firewalls()::contains)
@@ -274,16 +304,17 @@ public final class NodeSteps {
                         + " must be open: 10250 (kubelet)"
                         + (node.controlPlane() ? ", 6443 (API server)" : "")
                         + ", node ports (30000-32767), and the ports of the pod network")));
-    if (!model.settings().stays().isEmpty()) {
+    Map<String, String> stays = new TreeMap<>(model.settings().stays());
+    stays.keySet().removeAll(model.site().paths());
+    if (!stays.isEmpty()) {
       notes.add(
           new Note(
               "kubegraft does not copy these files from "
                   + donor.name()
                   + " to new nodes: "
-                  + new TreeMap<>(model.settings().stays())
-                      .entrySet().stream()
-                          .map(file -> file.getKey() + " (" + file.getValue() + ")")
-                          .collect(Collectors.joining(", "))));
+                  + stays.entrySet().stream()
+                      .map(file -> file.getKey() + " (" + file.getValue() + ")")
+                      .collect(Collectors.joining(", "))));
     }
     first.ifPresent(worker -> notes.addAll(worker.notes(host.name(), donor.name(), state)));
     notes.addAll(OtherRelease.notes(host, facts, donor, ofDonor, model));

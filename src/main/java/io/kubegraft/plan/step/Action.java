@@ -1,11 +1,13 @@
 package io.kubegraft.plan.step;
 
+import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.problem.Code;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -194,6 +196,7 @@ public sealed interface Action
   /// @param firstWorker whether the donor is a control plane and the newcomer a worker
   /// @param made what of the files the donor hasn't
   /// @param installed paths of what the donor has and packages bring
+  /// @param extras paths of `kubegraft_extra_files`
   record CopyNodeFiles(
       String donor,
       Identity from,
@@ -204,7 +207,8 @@ public sealed interface Action
       List<String> hostsLines,
       boolean firstWorker,
       List<MadeFile> made,
-      List<String> installed)
+      List<String> installed,
+      List<String> extras)
       implements Action {
     public CopyNodeFiles(
         String donor,
@@ -214,12 +218,24 @@ public sealed interface Action
         List<String> taints,
         List<PlannedFile> files,
         List<String> hostsLines) {
-      this(donor, from, to, labels, taints, files, hostsLines, false, List.of(), List.of());
+      this(
+          donor,
+          from,
+          to,
+          labels,
+          taints,
+          files,
+          hostsLines,
+          false,
+          List.of(),
+          List.of(),
+          List.of());
     }
 
     public CopyNodeFiles {
       made = List.copyOf(made);
       installed = List.copyOf(installed);
+      extras = List.copyOf(extras);
       files = List.copyOf(files);
       hostsLines = List.copyOf(hostsLines);
       labels = Map.copyOf(labels);
@@ -240,6 +256,7 @@ public sealed interface Action
           + ") from "
           + donor
           + ", name and addresses rewritten"
+          + (extras.isEmpty() ? "" : "; among them " + String.join(", ", extras))
           + (hostsLines.isEmpty() ? "" : "; add to /etc/hosts: " + String.join("; ", hostsLines));
     }
 
@@ -432,14 +449,34 @@ public sealed interface Action
   ///
   /// @param resolver whether /etc/resolv.conf gets the donor's block
   /// @param kubeconfig whether /root/.kube/config becomes a copy of the host's own admin.conf
-  record Finish(String donor, String nodeName, boolean resolver, boolean kubeconfig)
+  /// @param dnsClients those that get the donor's settings
+  /// @param lookUp a name that the host must resolve afterwards, if the donor does
+  record Finish(
+      String donor,
+      String nodeName,
+      boolean resolver,
+      boolean kubeconfig,
+      List<DnsClient> dnsClients,
+      Optional<String> lookUp)
       implements Action {
+    public Finish {
+      dnsClients = List.copyOf(dnsClients);
+    }
+
+    public Finish(String donor, String nodeName, boolean resolver, boolean kubeconfig) {
+      this(donor, nodeName, resolver, kubeconfig, List.of(), Optional.empty());
+    }
+
     @Override
     public List<PlannedFile> writes() {
       List<PlannedFile> files = new ArrayList<>();
       if (resolver) {
         files.add(
             new PlannedFile("/etc/resolv.conf", donor, "Kubespray's block; old file kept", 0));
+      }
+      for (DnsClient client : dnsClients) {
+        String how = client == DnsClient.DHCLIENT ? "Kubespray's block, and its hook" : "";
+        files.add(new PlannedFile(client.file(), donor, how, 0));
       }
       if (kubeconfig) {
         files.add(PlannedFile.made("/root/.kube/config", "its own /etc/kubernetes/admin.conf"));
@@ -457,11 +494,13 @@ public sealed interface Action
       return "write "
           + Stream.of(
                   resolver ? "/etc/resolv.conf (the cluster's DNS first)" : "",
+                  dnsClients.stream().map(DnsClient::file).collect(Collectors.joining(" and ")),
                   kubeconfig ? "/root/.kube/config" : "")
               .filter(what -> !what.isEmpty())
               .collect(Collectors.joining(" and "))
           + ", as on "
-          + donor;
+          + donor
+          + lookUp.map(name -> "; look up " + name).orElse("");
     }
 
     @Override

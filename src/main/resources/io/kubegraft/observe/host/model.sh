@@ -1,4 +1,4 @@
-# What makes this host a Kubernetes node. Prints one fact a line; paths have no spaces on such hosts.
+# What makes this host a Kubernetes node. Prints one fact a line; only the site's files have spaces in their paths.
 set -u
 fact() { echo "$1 $2"; }
 # systemctl knows --value only from 230 on.
@@ -97,11 +97,9 @@ if [ -n "$owned" ]; then
   echo "$owned" | versions
   echo "$owned"
 fi
-# Not by stat's %N: how it quotes differs from one stat to another.
-echo "$list" | while read -r f; do
-  if [ -L "$f" ]; then echo "link $f|$(readlink "$f")"; fi
-done
-echo "$list" | tr '\n' '\0' | xargs -0 stat -c 'file %F|%a|%U|%G|%s|%n'
+site=$(site "$bin" "$root")
+printf '%s\n' "$site"
+{ echo "$list"; printf '%s\n' "$site" | sed -n 's/^site //p'; } | sort -u | described
 
 {
   echo "$list"
@@ -253,4 +251,3 @@ fi
 sed -n '/^# Ansible inventory hosts BEGIN/,/^# Ansible inventory hosts END/p' /etc/hosts | grep -v '^#' | sed 's/^/hosts /'
 sed -e '/^# Ansible inventory hosts BEGIN/,/^# Ansible inventory hosts END/d' -e 's/#.*//' \
   -e '/^[[:space:]]*$/d' -e 's/^/hostsline /' /etc/hosts
-echo end

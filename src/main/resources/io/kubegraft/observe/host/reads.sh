@@ -86,6 +86,7 @@ of_kubelet() {
 of_containerd() {
   sed -e 's/^ *#.*//' -e '/BinaryName/d' -e '/runtime_\(type\|path\)/d' /etc/containerd/config.toml 2>/dev/null |
     paths | named | sed 's/^/lend /'
+  runtime_configs | with_links | sed 's/^/lend /'
 }
 
 # Every name and address of this host, one a line.
@@ -96,7 +97,9 @@ selves() {
   echo "${name%%.*}"
   if [ -n "$override" ]; then echo "$override"; fi
   flag node-ip | tr ',' '\n'
-  ip -o addr 2>/dev/null | sed -n 's/.* inet6\{0,1\} \([^ /]*\).*/\1/p' | grep -v -e '^127\.' -e '^::1$' -e '^fe80:'
+  # Every node has the addresses of these links: those of Services, of its DNS cache, of Docker's bridge.
+  ip -o addr 2>/dev/null | grep -vE '^[0-9]+: (kube-ipvs0|kube-dummy-if|nodelocaldns|docker0)[ @]' |
+    sed -n 's/.* inet6\{0,1\} \([^ /]*\).*/\1/p' | grep -v -e '^127\.' -e '^::1$' -e '^fe80:'
 }
 
 beside() {
@@ -125,14 +128,33 @@ beside() {
 }
 
 # A folder that not everybody may look into stays so; where that is not said it gets the usual mode.
-kept_closed() {
-  sed -n 's#^lend \(.*\)/[^/]*$#\1#p' | sort -u | while read -r d; do
-    while :; do
-      case $d in /etc/*) ;; *) break ;; esac
-      case $(stat -c %a "$d") in *0) echo "lend $d" ;; esac
-      d=${d%/*}
+# Reads lines `lend PATH`, and prints them with such folders.
+with_closed_parents() {
+  lent=$(cat)
+  {
+    printf '%s\n' "$lent"
+    printf '%s\n' "$lent" | sed -n 's#^lend \(.*\)/[^/]*$#\1#p' | sort -u | while IFS= read -r d; do
+      while :; do
+        case $d in
+          "$root" | "$root"/*) break ;;
+          /etc/* | /opt/* | /srv/* | /var/lib/* | /usr/local/* | /home/*) ;;
+          *) break ;;
+        esac
+        case $(stat -c %a "$d") in *0) printf 'lend %s\n' "$d" ;; esac
+        d=${d%/*}
+      done
     done
+  } | grep . | sort -u
+}
+
+# Reads paths, and prints `link PATH|TARGET` for links, then `file KIND|MODE|OWNER|GROUP|SIZE|PATH` for all.
+described() {
+  paths=$(cat)
+  # Not by stat's %N: how it quotes differs from one stat to another.
+  printf '%s\n' "$paths" | while IFS= read -r f; do
+    if [ -L "$f" ]; then printf 'link %s|%s\n' "$f" "$(readlink "$f")"; fi
   done
+  printf '%s\n' "$paths" | grep . | tr '\n' '\0' | xargs -0 stat -c 'file %F|%a|%U|%G|%s|%n'
 }
 
 # node_reads RUNTIME: with $told, and the kubelet's folder in $root
@@ -152,7 +174,6 @@ node_reads() {
     echo "$reads" | grep '^stays '
     echo "$reads" | sed -n 's/^lend //p' | while read -r f; do
       if [ -z "$kept" ] || ! echo "$kept" | grep -qxF "$f"; then echo "lend $f"; fi
-    done
-    echo "$reads" | kept_closed
+    done | with_closed_parents
   } | sort -u
 }

@@ -52,6 +52,32 @@ class SourcesTest {
   }
 
   @Test
+  void aHostJoinsOnlyAfterItsCopiesOfProgramsAndThenServesOnlyImages() throws InterruptedException {
+    Host joining = new ShellHost("n1");
+    for (String goods : List.of("programs of donor", "images")) {
+      sources.borrow(goods, donor, false).close();
+      sources.add(goods, joining);
+    }
+    Sources.Place copy = sources.borrow("programs of donor", donor, false);
+    copy.passed(1_000_000_000_000L);
+    Thread join =
+        Thread.ofPlatform()
+            .start(() -> {
+              try {
+                sources.withdraw("programs", joining);
+              } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+              }
+            });
+    await().until(() -> join.getState() == Thread.State.TIMED_WAITING);
+
+    assertThat(sources.borrow("programs of donor", donor, false).host()).isEqualTo(donor);
+    assertThat(sources.borrow("images", donor, false).host()).isEqualTo(joining);
+    copy.close();
+    join.join();
+  }
+
+  @Test
   void whatIsNotTheSameIsAnotherMatter() throws InterruptedException {
     sources.borrow("programs", donor, false).close();
     sources.add("programs", new ShellHost("n1"));

@@ -162,6 +162,18 @@ class FirstWorkerFilesTest {
   }
 
   @Test
+  void itGetsCalicoctlWithAWorkersKubeconfigAndNoHelm() {
+    donor.file("/usr/local/bin/calicoctl.sh", "KUBECONFIG=/etc/kubernetes/admin.conf calicoctl\n");
+    donor.file("/usr/local/bin/helm", "helm");
+
+    bring();
+
+    assertThat(newcomer.text("/usr/local/bin/calicoctl.sh"))
+        .isEqualTo("KUBECONFIG=/etc/cni/net.d/calico-kubeconfig calicoctl\n");
+    assertThat(newcomer.has("/usr/local/bin/helm")).isFalse();
+  }
+
+  @Test
   void aSecondTimeThereIsNothingToDo() {
     Action.CopyNodeFiles files = bring();
 

@@ -55,6 +55,17 @@ class HostCleaningTest {
         .doesNotContain("client-key");
   }
 
+  @Test
+  void whatTheHostWasGivenOfItsSiteGoesWithTheKeys() {
+    new Brought(host).remember(List.of("/etc/pki/registry.key"));
+    host.file("/etc/pki/registry.key", "secret");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(host.has("/etc/pki")).isFalse();
+    assertThat(host.has("/var/lib/kubegraft")).isFalse();
+  }
+
   /// The runtime lists the proxy first where it is the younger pod.
   @Test
   void aPodWithItsOwnNetworkGoesWhileTheLocalProxyAndThePluginsTokenAreThere() {

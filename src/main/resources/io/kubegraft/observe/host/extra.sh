@@ -1,0 +1,47 @@
+# shellcheck shell=sh
+# A file or folder that the inventory names. After reads.sh and site.sh.
+
+# extra PATH: prints `extra PATH`, then `trouble WHY`, or the lines of `described`, `stays PATH|WHY` and `names-host`.
+extra() (
+  printf 'extra %s\n' "$1"
+  trouble() { echo "trouble $1" && exit; }
+  [ -e "$1" ] || trouble 'is not there'
+  links=$(way "$1")
+  real=$(printf '%s\n' "$links" | tail -n 1)
+  case $real in /*/*) ;; *) [ "$real" = "$1" ] || trouble "leads to $real" ;; esac
+  if each_hosts_own "$1" || each_hosts_own "$real"; then trouble 'belongs to this host alone'; fi
+  [ -f "$real" ] || [ -d "$real" ] || trouble 'is neither a file nor a folder'
+  all=$(find "$real" \( -type f -o -type d -o -type l \) 2>/dev/null | head -n 1001)
+  [ "$(printf '%s\n' "$all" | wc -l)" -le 1000 ] || trouble 'has more than 1000 files'
+  [ -z "$(find "$real" -name '*[[:cntrl:]|\\]*')" ] || trouble 'has a file whose name has a backslash, a | or a control character'
+
+  own=$(selves | grep . | sort -u)
+  # Programs have the words of keys and short names in them: only smaller files are searched.
+  large=$(find "$real" -type f -size +2048)
+  names_host() { printf '%s\n' "$own" | grep -qwF -f - "$1"; }
+  is_small_file() { [ -f "$1" ] && [ ! -L "$1" ] && case "$nl$large$nl" in *"$nl$1$nl"*) false ;; esac; }
+  nl='
+'
+  if [ -f "$real" ]; then
+    # The inventory asks for this very file.
+    lent="lend $real"
+    if is_small_file "$real" && names_host "$real"; then echo names-host; fi
+  else
+    lent=$(printf '%s\n' "$all" | while IFS= read -r f; do
+      if each_hosts_own "$f"; then
+        printf 'stays %s|every host has its own\n' "$f"
+      elif is_small_file "$f" && has_private_key "$f"; then
+        printf 'stays %s|a private key\n' "$f"
+      elif is_small_file "$f" && names_host "$f"; then
+        printf 'stays %s|it names this host\n' "$f"
+      else
+        printf 'lend %s\n' "$f"
+      fi
+    done)
+  fi
+  printf '%s\n' "$lent" | grep '^stays '
+  {
+    printf '%s\n' "$links" | while IFS= read -r f; do each_hosts_own "$f" || printf 'lend %s\n' "$f"; done
+    printf '%s\n' "$lent" | grep '^lend '
+  } | with_closed_parents | sed 's/^lend //' | described
+)
