@@ -48,7 +48,7 @@ public final class Siblings {
           .ifPresent(kind -> alike.computeIfAbsent(kind, _ -> new ArrayList<>()).add(host));
     }
     Set<String> opened = new HashSet<>(open);
-    List<Group> groups = new ArrayList<>();
+    Map<List<HostSpec>, List<String>> groups = new LinkedHashMap<>();
     for (List<HostSpec> newcomers : alike.values()) {
       donor(newcomers.getFirst(), spec, state, scope)
           .filter(donor -> open.contains(donor.name()))
@@ -57,21 +57,21 @@ public final class Siblings {
                 second(donor, spec, state, opened)
                     .filter(it -> opened.contains(it.name()) || opened.size() == open.size());
             second.ifPresent(it -> opened.add(it.name()));
-            groups.add(
-                new Group(
-                    newcomers.stream().map(HostSpec::name).toList(),
-                    Stream.concat(Stream.of(donor), second.stream()).toList()));
+            groups
+                .computeIfAbsent(Stream.concat(Stream.of(donor), second.stream()).toList(), _ -> new ArrayList<>())
+                .addAll(newcomers.stream().map(HostSpec::name).toList());
           });
     }
-    return groups;
+    return groups.entrySet().stream().map(it -> new Group(it.getValue(), it.getKey())).toList();
   }
 
+  /// Of donors that take turns the first of all, so that few are read.
   private static Optional<HostSpec> donor(
       HostSpec newcomer, ClusterSpec spec, ClusterState state, Scope scope) {
     HostFacts facts = state.facts(newcomer.name()).orElseThrow();
     return Newcomers.isNewControlPlane(newcomer, state)
         ? Donors.ofControlPlane(newcomer, facts, spec, state, scope)
-        : Donors.ofWorker(newcomer, spec, state, scope).stream().findFirst();
+        : Donors.ofWorker(newcomer, spec, state, scope).reversed().stream().findFirst();
   }
 
   /// The oldest: a node that was added later may lack the same as the newcomer.
