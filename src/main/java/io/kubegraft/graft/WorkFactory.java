@@ -67,6 +67,7 @@ import io.kubegraft.graft.node.UpgradeCheck;
 import io.kubegraft.graft.node.UpgradeCordon;
 import io.kubegraft.graft.node.UpgradeDrain;
 import io.kubegraft.graft.node.UpgradeUncordon;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.trial.Probes;
@@ -87,6 +88,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Where steps are done: the hosts and the live cluster. Knows which class does which kind of step,
 /// and nothing else.
@@ -97,11 +99,19 @@ public final class WorkFactory {
   private final DonorFiles donors = new DonorFiles();
   private final Probes probes;
   private final Set<String> down;
+  private final Function<String, ProxyVariables> proxies;
 
   /// @param routes how archives get from host to host
   /// @param down nodes whose API servers nobody waits for
+  /// @param proxies for package managers, by host
   public WorkFactory(
-      Fleet fleet, LiveCluster cluster, CopyRoutes routes, Probes probes, Set<String> down) {
+      Fleet fleet,
+      LiveCluster cluster,
+      CopyRoutes routes,
+      Probes probes,
+      Set<String> down,
+      Function<String, ProxyVariables> proxies) {
+    this.proxies = proxies;
     this.probes = probes;
     this.routes = routes;
     this.fleet = fleet;
@@ -116,8 +126,9 @@ public final class WorkFactory {
             ? cluster.coordinator()
             : fleet.host(step.host());
     return switch (step.action()) {
-      case Action.Prepare prepare -> new Preparation(host, prepare);
-      case Action.InstallPackages packages -> new PackageInstall(host, packages);
+      case Action.Prepare prepare -> new Preparation(host, prepare, proxies.apply(host.name()));
+      case Action.InstallPackages packages ->
+          new PackageInstall(host, packages, proxies.apply(host.name()));
       case Action.CopyNodeFiles files ->
           new NodeFiles(routes, donors, fleet.host(files.donor()), host, files);
       case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);

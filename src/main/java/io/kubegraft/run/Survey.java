@@ -29,6 +29,7 @@ import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.CopyWays;
 import io.kubegraft.plan.node.Mentions;
+import io.kubegraft.plan.node.Siblings;
 import io.kubegraft.plan.role.Donors;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.HostPort;
@@ -54,7 +55,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Looks at just what a plan needs: the cluster through its coordinator, and the hosts that {@link
-/// HostsToRead} names. No other host is opened.
+/// HostsToRead} names. Besides them one sibling at most is opened, by {@link SiblingSurvey}.
 ///
 /// What one host doesn't tell is that host's matter: the newcomers that need it are left out with
 /// the reason, the others go on.
@@ -111,6 +112,11 @@ public final class Survey {
             .toList();
     Gathered gathered = new Gathered(hosts);
     HostsToRead toRead = HostsToRead.then(spec, with(state, hosts), scope);
+    Set<String> open = new TreeSet<>(toRead.hosts());
+    open.addAll(first);
+    SiblingSurvey siblings =
+        new SiblingSurvey(
+            fleet, Siblings.ofNewcomers(spec, with(state, hosts), scope, open), state);
     for (int round = 1; round <= DONORS && !toRead.hosts().isEmpty(); round++) {
       HostsToRead now = toRead;
       HostProbe.Ask ofOthers = usual.reaching(CopyWays.endpoints(spec, with(state, hosts), scope));
@@ -132,7 +138,7 @@ public final class Survey {
               ? HostsToRead.then(spec, seen, scope).without(gathered.read)
               : HostsToRead.NONE;
     }
-    Models models = gathered.models();
+    Models models = gathered.models().compared(siblings.finish(forks));
     models = models.having(packages(fleet, forks, first, hosts, models.nodes().values()));
     again(
         fleet, forks, probe, first, hosts, asked, models.nodes().values(), models.etcd().values());

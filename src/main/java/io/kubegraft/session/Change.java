@@ -3,6 +3,7 @@ package io.kubegraft.session;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.graft.WorkFactory;
 import io.kubegraft.graft.copy.CopyRoutes;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.Plan;
@@ -29,6 +30,7 @@ import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -231,7 +233,8 @@ public final class Change {
                     session.cluster(),
                     CopyRoutes.of(plan.steps(), planned.findings().state(), options.copyLimit()),
                     probes,
-                    down)
+                    down,
+                    host -> proxy(session, host))
                 ::workFor,
             new Lanes(() -> latency(session)),
             lock::lost,
@@ -241,6 +244,11 @@ public final class Change {
               output.format(), operated.operator(), past, run, journal, log, interruption, watch)
           .carryOut(plan, means);
     }
+  }
+
+  private static ProxyVariables proxy(Session session, String host) {
+    return new ProxyVariables(
+        session.spec().host(host).map(it -> it.setup().proxy().variables()).orElse(Map.of()));
   }
 
   private static Duration latency(Session session) {

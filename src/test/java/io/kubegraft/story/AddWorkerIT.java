@@ -71,7 +71,7 @@ class AddWorkerIT {
 
     assertThat(text.exit()).as("%s", text).isEqualTo(2);
     assertThat(text.out())
-        .containsPattern("Hosts contacted: +k8s-node1, k8s-node4, k8s-node6\\n")
+        .containsPattern("Hosts contacted: +k8s-node1, k8s-node4, k8s-node5, k8s-node6\\n")
         .containsPattern("Restarts: +none\\n");
     assertThat(json.exit()).as("%s", json).isEqualTo(0);
     JsonNode plan = Kubegraft.json(json.out());
@@ -104,10 +104,10 @@ class AddWorkerIT {
 
     assertThat(apply.ended().exit()).as("%s", apply.ended()).isEqualTo(0);
     assertThat(seen).endsWith("machine working", "machine serving");
-    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node6");
+    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node5", "k8s-node6");
     assertThat(apply.said())
         .containsPattern("k8s-node6 +Ready .*← new")
-        .containsPattern("Hosts contacted: +k8s-node1, k8s-node4, k8s-node6\\n")
+        .containsPattern("Hosts contacted: +k8s-node1, k8s-node4, k8s-node5, k8s-node6\\n")
         .containsPattern("Restarts: +none\\n");
     lab.assertInService("k8s-node6");
   }
@@ -164,7 +164,7 @@ class AddWorkerIT {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(run)))
         .isEqualTo("rwx------");
     assertThat(Kubegraft.json(LocalProgram.read(run.resolve("plan.json"))).path("opens"))
-        .hasSize(3);
+        .hasSize(4);
     assertThat(journal.getFirst().path("event").asText()).isEqualTo("run-started");
     assertThat(journal.getLast().path("event").asText()).isEqualTo("run-finished");
     assertThat(journal.getLast().path("outcome").asText()).isEqualTo("done");

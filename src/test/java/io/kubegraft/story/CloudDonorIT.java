@@ -45,7 +45,7 @@ class CloudDonorIT {
         new Kubegraft(lab, state)
             .apply(0, "--approve-serving-csr", "-i", "examples/2-add-worker.ini");
 
-    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node6");
+    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node5", "k8s-node6");
     lab.assertInService("k8s-node6");
     assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.env"))
         .doesNotContain("hostname-override");

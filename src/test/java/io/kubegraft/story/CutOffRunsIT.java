@@ -46,7 +46,8 @@ class CutOffRunsIT {
       LocalProgram.Ended last = kubegraft.run("apply", "--yes", "-i", inventory);
       assertThat(last.exit()).as("%s", last).isEqualTo(0);
     }
-    assertThat(lab.openedSince(begin)).containsExactly("k8s-node1", "k8s-node4", "k8s-node6");
+    assertThat(lab.openedSince(begin))
+        .containsExactly("k8s-node1", "k8s-node4", "k8s-node5", "k8s-node6");
     lab.assertInService("k8s-node6");
     assertThat(lab.taints("k8s-node6")).isEmpty();
   }

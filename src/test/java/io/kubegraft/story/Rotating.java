@@ -61,6 +61,7 @@ final class Rotating implements ExecutionCondition {
                   "FromADeskIT",
                   "GrowAllAtOnceIT$ThenOneIsDown",
                   "NamesakesIT",
+                  "SiblingsIT",
                   "TwoWorkersIT",
                   "UnlikeMachinesIT")));
 

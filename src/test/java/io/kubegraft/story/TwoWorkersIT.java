@@ -32,7 +32,8 @@ class TwoWorkersIT {
       assertThat(writer.written()).as("writes to both nodes meanwhile").isGreaterThan(100);
     }
 
-    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node2", "k8s-node4", "k8s-node6");
+    assertThat(apply.opened())
+        .containsExactly("k8s-node1", "k8s-node2", "k8s-node4", "k8s-node5", "k8s-node6");
     lab.assertInService("k8s-node2");
     lab.assertInService("k8s-node6");
     assertThat(lab.taints("k8s-node2")).isEqualTo("dedicated=batch:NoSchedule\n");
@@ -91,9 +92,10 @@ class TwoWorkersIT {
     lab.on("k8s-node6");
     Kubegraft.Watched second = kubegraft.apply(0, "-i", inventory.toString());
 
-    // The donor may be any healthy worker, the one of a minute ago as well; it is one.
+    // The donor may be any healthy worker, the one of a minute ago as well; it is one, and one
+    // sibling.
     List<String> named = kubegraft.plannedToOpen();
-    assertThat(named).hasSize(3).contains("k8s-node1", "k8s-node6");
+    assertThat(named).hasSize(4).contains("k8s-node1", "k8s-node6");
     assertThat(second.opened()).containsExactlyInAnyOrderElementsOf(named);
     lab.assertInService("k8s-node6");
   }

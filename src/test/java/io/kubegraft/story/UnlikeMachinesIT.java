@@ -62,7 +62,7 @@ class UnlikeMachinesIT {
         kubegraft.apply(0, "-u", "operator", "-b", "-K", "-i", inventory.toString());
 
     lab.assertInService(NODE);
-    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", NODE);
+    assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node5", NODE);
     apply.opened().forEach(host -> assertNoTraceOfThePassword(lab, host));
     assertThat(kubegraft.journal().toString())
         .containsPattern("the package manager is in use: apt-get, process \\d+");

@@ -30,10 +30,6 @@ public final class Preparation implements Work {
   private final ProxyVariables proxy;
   private List<Mend> mends = List.of();
 
-  public Preparation(Host host, Prepare action) {
-    this(host, action, ProxyVariables.NONE);
-  }
-
   public Preparation(Host host, Prepare action, ProxyVariables proxy) {
     this.proxy = proxy;
     this.host = host;

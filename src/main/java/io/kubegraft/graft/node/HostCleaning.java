@@ -72,6 +72,7 @@ public final class HostCleaning implements Work {
       throw e;
     }
     deleteKeys();
+    WrittenSettings.takeBack(host);
     resolver();
     progress.at("removing volumes, network rules and files");
     String left = host.must("# remove what Kubernetes left\n" + ROOT + CLEAN, LIMIT).strip();

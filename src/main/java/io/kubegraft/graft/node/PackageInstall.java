@@ -25,10 +25,6 @@ public final class PackageInstall implements Work {
   private final InstallPackages action;
   private final ProxyVariables proxy;
 
-  public PackageInstall(Host newcomer, InstallPackages action) {
-    this(newcomer, action, ProxyVariables.NONE);
-  }
-
   public PackageInstall(Host newcomer, InstallPackages action, ProxyVariables proxy) {
     this.proxy = proxy;
     this.newcomer = newcomer;

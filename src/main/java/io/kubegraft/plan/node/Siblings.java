@@ -58,7 +58,9 @@ public final class Siblings {
                     .filter(it -> opened.contains(it.name()) || opened.size() == open.size());
             second.ifPresent(it -> opened.add(it.name()));
             groups
-                .computeIfAbsent(Stream.concat(Stream.of(donor), second.stream()).toList(), _ -> new ArrayList<>())
+                .computeIfAbsent(
+                    Stream.concat(Stream.of(donor), second.stream()).toList(),
+                    _ -> new ArrayList<>())
                 .addAll(newcomers.stream().map(HostSpec::name).toList());
           });
     }

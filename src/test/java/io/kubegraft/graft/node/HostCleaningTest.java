@@ -68,6 +68,18 @@ class HostCleaningTest {
 
   /// The runtime lists the proxy first where it is the younger pod.
   @Test
+  void kernelSettingsThatWereSavedForTheNodeGo() {
+    host.file("/etc/sysctl.conf", "vm.swappiness=1\nnet.ipv4.ip_forward=1\n");
+    host.file(
+        "/var/lib/kubegraft/settings",
+        host.path("/etc/sysctl.conf") + "\tnet.ipv4.ip_forward=1\t\n");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(host.text("/etc/sysctl.conf")).isEqualTo("vm.swappiness=1\n");
+  }
+
+  @Test
   void aPodWithItsOwnNetworkGoesWhileTheLocalProxyAndThePluginsTokenAreThere() {
     LeavingHost.pluginWorksIf(
         host, "[ -e /run/pods/a1 ] && [ -e /etc/cni/net.d/calico-kubeconfig ]");

@@ -3,6 +3,7 @@ package io.kubegraft.graft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.Action.InstallPackages;
@@ -30,7 +31,9 @@ class PackageInstallTest {
         "apt-cache",
         "[ \"$*\" = 'madison containerd' ] && echo 'containerd | 1.7.24~ds1-6 | trixie/main'");
     return new PackageInstall(
-        new LocalHost("sh").editing(script -> "PATH=" + folder + ":$PATH\n" + script), CONTAINERD);
+        new LocalHost("sh").editing(script -> "PATH=" + folder + ":$PATH\n" + script),
+        CONTAINERD,
+        new ProxyVariables(Map.of("http_proxy", "http://joe:secret@127.0.0.1:1")));
   }
 
   private void tool(String name, String script) throws IOException {
@@ -57,6 +60,14 @@ class PackageInstallTest {
   void thePackageManagerHasTheLoginsProxy() throws IOException {
     assertThat(on("[ \"$https_proxy\" = http://127.0.0.1:3128 ]").act((_, _, _) -> {}))
         .isEqualTo("containerd");
+  }
+
+  @Test
+  void aptGetsTheInventorysProxyAndNobodyItsPassword() throws IOException {
+    PackageInstall install = on("echo \"E: no answer from $http_proxy\"; exit 100");
+
+    assertThatThrownBy(() -> install.act((_, _, _) -> {}))
+        .hasMessageContaining("no answer from http://joe:***@127.0.0.1:1");
   }
 
   @Test
