@@ -10,6 +10,7 @@ import java.util.Set;
 ///
 /// @param taints as kubectl writes them: `key=value:Effect` or `key:Effect`
 /// @param kernel `status.nodeInfo.kernelVersion`; the other facts likewise come from nodeInfo
+/// @param podCidrs `spec.podCIDRs`: the blocks of addresses that the cluster gave it for pods
 public record Node(
     String name,
     Set<String> addresses,
@@ -25,7 +26,8 @@ public record Node(
     String kernel,
     String machineId,
     String systemUuid,
-    Instant created) {
+    Instant created,
+    List<String> podCidrs) {
   /// One of them is enough.
   public static final List<String> CONTROL_PLANE_LABELS =
       List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
@@ -34,6 +36,43 @@ public record Node(
     addresses = Set.copyOf(addresses);
     labels = Map.copyOf(labels);
     taints = List.copyOf(taints);
+    podCidrs = List.copyOf(podCidrs);
+  }
+
+  /// One without pod CIDRs.
+  public Node(
+      String name,
+      Set<String> addresses,
+      Optional<String> internalIp,
+      Health ready,
+      boolean unschedulable,
+      Map<String, String> labels,
+      List<String> taints,
+      String kubeletVersion,
+      String containerRuntime,
+      String architecture,
+      String osImage,
+      String kernel,
+      String machineId,
+      String systemUuid,
+      Instant created) {
+    this(
+        name,
+        addresses,
+        internalIp,
+        ready,
+        unschedulable,
+        labels,
+        taints,
+        kubeletVersion,
+        containerRuntime,
+        architecture,
+        osImage,
+        kernel,
+        machineId,
+        systemUuid,
+        created,
+        List.of());
   }
 
   /// One that is still to come, of which no more is known.

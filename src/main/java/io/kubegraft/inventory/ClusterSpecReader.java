@@ -148,6 +148,7 @@ final class ClusterSpecReader {
             : Optional.empty(),
         settings.getOrDefault(name, Map.of()),
         new HostSetupReader(inventory, name).read(),
+        node ? new NodeWishesReader(inventory, name).read() : NodeWishes.NONE,
         inventory.origin(name),
         Optional.empty());
   }
@@ -170,8 +171,11 @@ final class ClusterSpecReader {
         Optional.empty(),
         Map.of(),
         HostSetup.DEFAULT,
+        NodeWishes.NONE,
         inventory.origin(name),
-        roleAdvice.or(() -> KubesprayGroups.mistyped(inventory.groupsOf(name))));
+        inventory.groupsOf(name).contains(KubesprayGroups.ROUTE_REFLECTOR)
+            ? Optional.of("Kubespray's cluster.yml sets up route reflectors (calico_rr)")
+            : roleAdvice.or(() -> KubesprayGroups.mistyped(inventory.groupsOf(name))));
   }
 
   private static Optional<String> readable(Supplier<Optional<String>> value) {
@@ -230,7 +234,7 @@ final class ClusterSpecReader {
   }
 
   private Map<String, String> labels(String host) {
-    Map<String, String> labels = new LinkedHashMap<>();
+    Map<String, String> labels = new NodeWishesReader(inventory, host).labels();
     inventory
         .map(host, "node_labels")
         .orElse(Map.of())

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 ///   the inventory has an address of its own for that
 /// @param settings variables of Kubespray's for one node that differ between the nodes, as text
 /// @param setup what is said of its operating system
+/// @param wishes what the cluster is to know of its node
 /// @param origin where the host is named first
 /// @param roleAdvice how it gets a role, where adding it to `kube_node` is not the way
 public record HostSpec(
@@ -45,6 +46,7 @@ public record HostSpec(
     Optional<String> etcdAddress,
     Map<String, String> settings,
     HostSetup setup,
+    NodeWishes wishes,
     Origin origin,
     Optional<String> roleAdvice) {
   public HostSpec {
@@ -56,15 +58,20 @@ public record HostSpec(
 
   /// The same host with other roles.
   public HostSpec with(Set<Role> others) {
-    return with(others, ip);
+    return with(others, ip, wishes);
   }
 
   /// The same host with that `ip`.
   HostSpec at(String address) {
-    return with(roles, Optional.of(address));
+    return with(roles, Optional.of(address), wishes);
   }
 
-  private HostSpec with(Set<Role> others, Optional<String> address) {
+  /// The same host with the provider ID that its node gets.
+  public HostSpec withProviderId(Optional<String> id) {
+    return with(roles, ip, new NodeWishes(id, wishes.peering()));
+  }
+
+  private HostSpec with(Set<Role> others, Optional<String> address, NodeWishes wanted) {
     return new HostSpec(
         name,
         nodeName,
@@ -81,6 +88,7 @@ public record HostSpec(
         etcdAddress,
         settings,
         setup,
+        wanted,
         origin,
         roleAdvice);
   }

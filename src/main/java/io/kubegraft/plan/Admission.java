@@ -21,6 +21,7 @@ import io.kubegraft.plan.host.OwnName;
 import io.kubegraft.plan.host.WantedSetup;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.KubeletStart;
+import io.kubegraft.plan.node.NetworkSetup;
 import io.kubegraft.plan.node.NodeSteps;
 import io.kubegraft.plan.node.Versions;
 import io.kubegraft.plan.role.Collisions;
@@ -206,7 +207,7 @@ final class Admission {
     Graft.AsNode as = new Graft.AsNode(donor, model, more);
     outIf(steps(host, facts, as).troubleWithFiles());
     steps(host, facts, as)
-        .networkNeedsEtcdCertificates()
+        .networkNeedsEtcdCertificates(scope.accepted().daemonSets())
         .ifPresent(daemonSet -> {
           throw out(
               host,
@@ -215,9 +216,10 @@ final class Admission {
                   + daemonSet
                   + " need etcd client certificates on the host, and this version can't create"
                   + " them",
-              Next.words(
-                  "add this host with Kubespray's "
-                      + (controlPlane ? "cluster.yml" : "scale.yml")));
+              Next.words(NetworkSetup.withKubespray(host))
+                  .then(
+                      Next.kubegraft("plan --accept-daemonset " + daemonSet)
+                          .as("if the node can do without this pod, as without a monitor")));
         });
     return as;
   }

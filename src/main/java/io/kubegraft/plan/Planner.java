@@ -47,8 +47,9 @@ import java.util.stream.Stream;
 /// the inventory plays no part.
 ///
 /// {@link ApiSoundness} and {@link EtcdSoundness} say whether the cluster may be changed at all,
-/// {@link Admission} which of the newcomers are fit, {@link EtcdPath} whether etcd keeps its quorum
-/// on the way, and {@link Order} what happens when.
+/// {@link Admission} which of the newcomers are fit, {@link ClusterAdmission} which of these it can
+/// take, {@link EtcdPath} whether etcd keeps its quorum on the way, and {@link Order} what happens
+/// when.
 public final class Planner {
   private final ClusterSpec spec;
   private final ClusterState state;
@@ -89,8 +90,9 @@ public final class Planner {
     }
     List<Graft> grafts = new ArrayList<>();
     List<LeftOut> leftOut = new ArrayList<>();
-    for (Admission.Answer answer : new Admission(spec, state, models, scope).answers()) {
-      switch (answer) {
+    ClusterAdmission cluster = new ClusterAdmission(spec, state, models.prerequisites(), scope);
+    for (Admission.Answer ofHost : new Admission(spec, state, models, scope).answers()) {
+      switch (cluster.answer(ofHost)) {
         case Admission.Answer.Fit(Graft graft) -> grafts.add(graft);
         case Admission.Answer.Out(LeftOut out) -> leftOut.add(out);
       }
@@ -101,6 +103,7 @@ public final class Planner {
         .distinct()
         .flatMap(running -> ComponentDifferences.note(running, state.settings()).stream())
         .forEach(notes::add);
+    notes.addAll(cluster.notes());
     notes.addAll(OtherSettings.notes(grafts));
     notes.addAll(HostNotes.of(grafts, state));
     notes.addAll(CopyWays.notes(grafts, state));
@@ -154,6 +157,7 @@ public final class Planner {
     refusals.addAll(Contradictions.find(spec, state));
     BrokenDaemonSets.unknown(state, scope).ifPresent(refusals::add);
     clock().ifPresent(refusals::add);
+    ClusterAdmission.refusedWrites(models.prerequisites()).ifPresent(refusals::add);
     if (grows) {
       refusals.addAll(api.beforeGrowing());
       api.controlPlaneLeft().ifPresent(refusals::add);

@@ -240,6 +240,30 @@ public enum Code {
       "A new node is copied from its donor: a Ready node with the same role, "
           + "architecture, OS family and container runtime. A worker is copied from a control "
           + "plane where no worker is Ready. `--donor HOST` selects one."),
+  NODE_ADDRESSES(
+      Group.JOINING,
+      "The cluster has no addresses for a new node",
+      "Each node gets a block of the pod range for its pods, and none is left; or the host's "
+          + "own address lies in the range of pods or Services. Remove a node, widen the range, "
+          + "or give the host another address."),
+  NODE_NETWORK(
+      Group.JOINING,
+      "The pod network must be set up for each node",
+      "BGP peers of one node, route reflectors, and a CNI configuration that no DaemonSet "
+          + "writes are not made by kubegraft. Without them the node's pods reach nobody. "
+          + "Set them up first, or add the host with Kubespray."),
+  NODE_PROVIDER_ID(
+      Group.JOINING,
+      "A new node needs a provider ID of its own",
+      "The donor's kubelet is told which machine of the cloud it runs on. A node with the "
+          + "same ID would get that machine's volumes, and be deleted with it. Set "
+          + "the host's own ID in its `kubelet_custom_flags`."),
+  KUBELET_CLOSED(
+      Group.JOINING,
+      "Kubelets would shut a new control plane out",
+      "Their systemd unit has `IPAddressDeny`, and its `IPAddressAllow` does not cover the "
+          + "new control plane. Its API server could not read logs or run commands in pods. "
+          + "The message has the command for each node."),
   HOST_ROOT(
       Group.JOINING,
       "kubegraft has no root rights on the host",

@@ -2,6 +2,7 @@ package io.kubegraft.run;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
+import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
@@ -10,11 +11,15 @@ import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.host.ImageProbe;
 import io.kubegraft.observe.host.NameProbe;
 import io.kubegraft.plan.EndpointChange;
+import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +28,43 @@ import java.util.TreeSet;
 /// sees it.
 public final class EndpointSurvey {
   private EndpointSurvey() {}
+
+  /// How nodes use the endpoint that the cluster has; empty without one. Only the coordinator is
+  /// asked.
+  public static Optional<EndpointUse> use(LiveCluster cluster, ClusterState state) {
+    return state
+        .settings()
+        .controlPlaneEndpoint()
+        .map(HostPort::host)
+        .map(host -> {
+          boolean name = !Addresses.isAddress(host);
+          List<String> addresses = name ? addresses(cluster.coordinator(), host) : List.of();
+          Optional<String> kubeProxy =
+              cluster
+                  .api()
+                  .configMaps()
+                  .kubeProxyServer()
+                  .filter(_ ->
+                      state.daemonSets().stream().anyMatch(set -> set.name().equals("kube-proxy")));
+          return new EndpointUse(
+              kubeProxy,
+              addresses,
+              (name || kubeProxy.isEmpty())
+                  && state.nodes().stream()
+                      .filter(node -> !node.controlPlane())
+                      .limit(1)
+                      .anyMatch(node -> cluster.api().staticPods().hasLocalProxy(node.name())));
+        });
+  }
+
+  /// A resolver that hangs stops no command.
+  private static List<String> addresses(Host coordinator, String name) {
+    try {
+      return NameProbe.addresses(coordinator, name);
+    } catch (RemoteException e) {
+      return List.of();
+    }
+  }
 
   /// @param endpoint host:port
   /// @param local whether its name is to mean each host itself

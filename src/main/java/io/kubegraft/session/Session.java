@@ -30,6 +30,7 @@ import io.kubegraft.release.Trials;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.EndpointSurvey;
+import io.kubegraft.run.PrerequisiteSurvey;
 import io.kubegraft.run.Settling;
 import io.kubegraft.run.Survey;
 import io.kubegraft.run.UpgradeSurvey;
@@ -225,7 +226,9 @@ public final class Session implements AutoCloseable {
   }
 
   public Planned plan() {
-    Survey.Findings findings = Survey.look(fleet, cluster, spec, scope, forks);
+    Survey.Findings findings =
+        PrerequisiteSurvey.look(
+            fleet, cluster, spec, scope, forks, Survey.look(fleet, cluster, spec, scope, forks));
     return new Planned(
         Planner.plan(spec, findings.state(), findings.models(), scope, findings.references()),
         findings);
@@ -328,7 +331,9 @@ public final class Session implements AutoCloseable {
 
   private Plan added(ClusterSpec wanted, ClusterState state, Scope.Accepted accepted) {
     Scope all = new Scope(scope.limit(), scope.donor(), accepted);
-    Survey.Findings findings = Survey.look(fleet, state, wanted, all, forks);
+    Survey.Findings findings =
+        PrerequisiteSurvey.look(
+            fleet, cluster, wanted, all, forks, Survey.look(fleet, state, wanted, all, forks));
     return Planner.plan(wanted, findings.state(), findings.models(), all);
   }
 

@@ -7,7 +7,9 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.UrlHost;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
+import io.kubegraft.plan.controlplane.SingleEndpoint;
 import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.run.EndpointSurvey;
 import io.kubegraft.view.cluster.StatusText;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -58,7 +60,10 @@ public final class StatusReading {
         notInInventory,
         unnamed,
         session.cluster().api().runAtWork(),
-        session.cluster().api().time().instant());
+        session.cluster().api().time().instant(),
+        Map.of(),
+        EndpointSurvey.use(session.cluster(), state)
+            .flatMap(use -> SingleEndpoint.trouble(state, use)));
   }
 
   /// By member ID; where the inventory knows none, the address.

@@ -18,6 +18,7 @@ import io.kubegraft.plan.node.KubeletEnv;
 import io.kubegraft.plan.node.NodeFile;
 import io.kubegraft.plan.node.Registries;
 import io.kubegraft.plan.step.Action.CopyNodeFiles;
+import io.kubegraft.plan.step.MachineFlags;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -262,7 +263,8 @@ public final class NodeFiles implements Work {
                 .formatted(donor.name(), path, file.size(), bytes.length),
             Next.on(donor.name(), "ls -l " + path).thenApply());
       }
-      Optional<String> read = Texts.decode(bytes);
+      Optional<String> read =
+          Texts.decode(bytes).map(text -> MachineFlags.without(text, action.labels().keySet()));
       if (read.isEmpty()) {
         // Not a text, whatever its size: it goes with the programs, as it is.
         continue;
@@ -313,7 +315,10 @@ public final class NodeFiles implements Work {
   private String kubeletEnv(String donors, NodeModel model, Rewrite rewrite) {
     KubeletEnv env =
         new KubeletEnv(donors, model.kubelet().unit()).withKubeadms(model.kubelet().kubeadmFlags());
-    return registration.into(new KubeletEnv(rewrite.apply(env.text()), env.unit()), donor.name());
+    return registration.into(
+        new KubeletEnv(rewrite.apply(env.text()), env.unit())
+            .withProviderId(action.to().providerId()),
+        donor.name());
   }
 
   private static boolean isProgram(ModelFile file, Map<String, String> texts) {

@@ -32,30 +32,33 @@ public final class BootstrapTokens {
     this.time = time;
   }
 
+  Secret secret(String id, String secret, Duration lifetime, String description) {
+    return new SecretBuilder()
+        .withNewMetadata()
+        .withName(PREFIX + id)
+        .withNamespace(NAMESPACE)
+        .endMetadata()
+        .withType(TYPE)
+        .withStringData(
+            Map.of(
+                "token-id",
+                id,
+                "token-secret",
+                secret,
+                "expiration",
+                time.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS).toString(),
+                "usage-bootstrap-authentication",
+                "true",
+                "auth-extra-groups",
+                "system:bootstrappers:kubeadm:default-node-token",
+                "description",
+                description))
+        .build();
+  }
+
   /// Stores a bootstrap token that may be used to join a node, and dies by itself.
   public void create(String id, String secret, Duration lifetime, String description) {
-    Secret token =
-        new SecretBuilder()
-            .withNewMetadata()
-            .withName(PREFIX + id)
-            .withNamespace(NAMESPACE)
-            .endMetadata()
-            .withType(TYPE)
-            .withStringData(
-                Map.of(
-                    "token-id",
-                    id,
-                    "token-secret",
-                    secret,
-                    "expiration",
-                    time.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS).toString(),
-                    "usage-bootstrap-authentication",
-                    "true",
-                    "auth-extra-groups",
-                    "system:bootstrappers:kubeadm:default-node-token",
-                    "description",
-                    description))
-            .build();
+    Secret token = secret(id, secret, lifetime, description);
     writes.to(
         "Secret kube-system/" + PREFIX + id,
         Next.kubectl("-n kube-system get secret " + PREFIX + id),

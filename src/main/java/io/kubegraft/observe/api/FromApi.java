@@ -48,7 +48,8 @@ final class FromApi {
         info == null ? "" : text(info.getKernelVersion()),
         info == null ? "" : text(info.getMachineID()),
         info == null ? "" : text(info.getSystemUUID()),
-        Instant.parse(node.getMetadata().getCreationTimestamp()));
+        Instant.parse(node.getMetadata().getCreationTimestamp()),
+        orEmpty(node.getSpec().getPodCIDRs()));
   }
 
   private static Health ready(io.fabric8.kubernetes.api.model.Node node) {

@@ -48,7 +48,7 @@ public final class KubeApi implements AutoCloseable {
   private static final int PATIENT = 8;
 
   private static final int QUICK = 2;
-  private static final String LOCK = "kubegraft";
+  static final String LOCK = "kubegraft";
 
   private final KubernetesClient client;
 
@@ -84,7 +84,7 @@ public final class KubeApi implements AutoCloseable {
     this.ca = ca;
   }
 
-  private KubernetesClient trying(int again, int millis) {
+  KubernetesClient trying(int again, int millis) {
     return client
         .newClient(
             new RequestConfigBuilder(client.getConfiguration().getRequestConfig())

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The static pods of a node: as its kubelet has them, and as it shows them in the API.
 ///
@@ -66,6 +67,21 @@ public final class StaticPods {
         () ->
             patches.annotate(
                 once.pods().inNamespace("kube-system").withName(name), Map.of(MARK, mark)));
+  }
+
+  /// Whether a node has a proxy of its own for the API: Kubespray's, KubeKey's or sealos's.
+  public boolean hasLocalProxy(String node) {
+    return client
+        .pods()
+        .inNamespace("kube-system")
+        .withField("spec.nodeName", node)
+        .list()
+        .getItems()
+        .stream()
+        .map(pod -> pod.getMetadata().getName())
+        .anyMatch(name ->
+            Stream.of("nginx-proxy", "haproxy", "kube-sealos-lvscare")
+                .anyMatch(proxy -> name.equals(proxy + "-" + node)));
   }
 
   static List<Pod> with(KubernetesClient client, String label, String value) {

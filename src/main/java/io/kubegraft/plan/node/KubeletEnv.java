@@ -102,6 +102,15 @@ public record KubeletEnv(String text, String unit) {
         Stream.of(flags.strip().split("\\s+(?=--)"))
             .filter(flag -> flag.startsWith("--") && !NOT_PASSED_ON.matcher(flag).matches())
             .collect(Collectors.joining(" "));
+    return startingWith(passed);
+  }
+
+  /// The same with the provider ID of the machine that it is for, unless that is empty.
+  public KubeletEnv withProviderId(String id) {
+    return id.isEmpty() ? this : startingWith("--provider-id=" + id);
+  }
+
+  private KubeletEnv startingWith(String passed) {
     Optional<String> carrier = carrier();
     if (passed.isEmpty() || carrier.isEmpty()) {
       return this;

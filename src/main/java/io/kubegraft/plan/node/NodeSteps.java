@@ -76,8 +76,11 @@ public final class NodeSteps {
 
   /// A DaemonSet (`namespace/name`) whose pods on the node would need etcd client certificates
   /// there.
-  public Optional<String> networkNeedsEtcdCertificates() {
+  ///
+  /// @param accepted DaemonSets whose pods it may go without, as the operator said
+  public Optional<String> networkNeedsEtcdCertificates(Set<String> accepted) {
     return daemonSets.stream()
+        .filter(set -> !accepted.contains(set.fullName()))
         .filter(set ->
             set.hostPaths().stream()
                 .anyMatch(path -> ETCD_CERTIFICATES.stream().anyMatch(path::startsWith)))

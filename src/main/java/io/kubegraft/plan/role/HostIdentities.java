@@ -44,7 +44,7 @@ public final class HostIdentities {
     if (host.ip6().isEmpty() && global.size() == 1) {
       addresses.addAll(global);
     }
-    return new Identity(names(host), List.copyOf(addresses));
+    return new Identity(names(host), List.copyOf(addresses), host.wishes().providerId().orElse(""));
   }
 
   /// Where nothing says which of its own addresses the host shall have in the cluster.

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.cluster.EtcdModel;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.cluster.Prerequisites;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import java.util.Set;
 ///
 /// @param available packages (`name=version`) that a newcomer can get, by its inventory name
 /// @param comparisons of newcomers with their siblings, by inventory name
+/// @param prerequisites what decides whether the cluster can take them
 /// @param troubles why a host could not be read, by inventory name
 public record Models(
     Map<String, NodeModel> nodes,
@@ -20,14 +22,15 @@ public record Models(
     Map<String, EtcdModel> etcd,
     Map<String, Set<String>> available,
     Map<String, Comparison> comparisons,
-    Map<String, String> troubles) {
+    Map<String, String> troubles,
+    Prerequisites prerequisites) {
   /// Where nobody was asked for packages.
   public Models(
       Map<String, NodeModel> nodes,
       Map<String, ControlPlaneModel> controlPlanes,
       Map<String, EtcdModel> etcd,
       Map<String, String> troubles) {
-    this(nodes, controlPlanes, etcd, Map.of(), Map.of(), troubles);
+    this(nodes, controlPlanes, etcd, Map.of(), Map.of(), troubles, Prerequisites.NONE);
   }
 
   public Models {
@@ -45,12 +48,16 @@ public record Models(
 
   /// The same, with what newcomers can get.
   public Models having(Map<String, Set<String>> packages) {
-    return new Models(nodes, controlPlanes, etcd, packages, comparisons, troubles);
+    return new Models(nodes, controlPlanes, etcd, packages, comparisons, troubles, prerequisites);
   }
 
   /// The same, with what newcomers lack.
   public Models compared(Map<String, Comparison> found) {
-    return new Models(nodes, controlPlanes, etcd, available, found, troubles);
+    return new Models(nodes, controlPlanes, etcd, available, found, troubles, prerequisites);
+  }
+
+  public Models with(Prerequisites found) {
+    return new Models(nodes, controlPlanes, etcd, available, comparisons, troubles, found);
   }
 
   /// A donor as a newcomer is modelled on it: its programs are installed where the newcomer can get

@@ -2,6 +2,7 @@ package io.kubegraft.plan.role;
 
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.MachineFlags;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.problem.Code;
@@ -96,7 +97,8 @@ public final class OtherSettings {
     for (String name : names) {
       String mine = newcomer.settings().getOrDefault(name, "not set");
       String its = donor.settings().getOrDefault(name, "not set");
-      if (!mine.equals(its)) {
+      // A new node gets its own provider ID and zone.
+      if (!MachineFlags.without(mine, Set.of()).equals(MachineFlags.without(its, Set.of()))) {
         differences.add(name + " " + mine + " (" + donor.name() + ": " + its + ")");
       }
     }

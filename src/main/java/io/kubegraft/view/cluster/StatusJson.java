@@ -30,6 +30,7 @@ public final class StatusJson {
     ObjectNode api = node.putObject("api");
     api.put("coordinator", cluster.api().coordinator()).put("version", cluster.api().version());
     api.set("ready", Json.health(cluster.api().ready()));
+    status.endpointTrouble().ifPresent(trouble -> api.put("endpointTrouble", trouble));
     ObjectNode silent = api.putObject("silent");
     new TreeMap<>(cluster.api().silent()).forEach(silent::put);
     ObjectNode etcd = node.putObject("etcd");

@@ -49,6 +49,7 @@ public final class StatusText {
   /// @param atWork the run that has the cluster's lock
   /// @param lacks beside their siblings, by host, of those that were asked; empty for one that did
   ///   not tell
+  /// @param endpointTrouble what is wrong with an endpoint that leads to one control plane only
   public record Status(
       ClusterState cluster,
       Derived derived,
@@ -58,8 +59,9 @@ public final class StatusText {
       Collection<String> membersNotInInventory,
       Optional<RunAtWork> atWork,
       Instant now,
-      Map<String, Optional<List<Lack>>> lacks) {
-    /// Where no node was compared with its siblings.
+      Map<String, Optional<List<Lack>>> lacks,
+      Optional<String> endpointTrouble) {
+    /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
         Derived derived,
@@ -78,7 +80,8 @@ public final class StatusText {
           membersNotInInventory,
           atWork,
           now,
-          Map.of());
+          Map.of(),
+          Optional.empty());
     }
 
     public Status {
@@ -99,7 +102,8 @@ public final class StatusText {
           membersNotInInventory,
           atWork,
           now,
-          found);
+          found,
+          endpointTrouble);
     }
 
     /// What a run began and has not finished.
@@ -134,6 +138,7 @@ public final class StatusText {
       page.fact(
           "Endpoint", "none, so no control plane can be added; `kubegraft endpoint` sets one");
     }
+    status.endpointTrouble().ifPresent(trouble -> page.fact("Endpoint", trouble));
     page.fact("etcd", etcd(cluster.etcd()));
     EtcdFaultTolerance.of(cluster.etcd())
         .ifPresent(standing -> page.fact("Quorum", standing.inWords()));

@@ -135,7 +135,11 @@ public final class FakeApi implements AutoCloseable {
   ///
   /// @param status 0 for a connection that is closed without a word
   /// @param retryAfter seconds, 0 for no such header
-  public record Refusal(int status, int retryAfter) {}
+  public record Refusal(int status, int retryAfter, String message) {
+    public Refusal(int status, int retryAfter) {
+      this(status, retryAfter, "Refused");
+    }
+  }
 
   /// Asked of each call (`METHOD path`) whether it is refused, whatever it wants.
   public synchronized void refusing(Function<String, Optional<Refusal>> refusing) {
@@ -250,7 +254,7 @@ public final class FakeApi implements AutoCloseable {
       exchange.getResponseHeaders().add("Retry-After", String.valueOf(refusal.retryAfter()));
       notBefore = System.nanoTime() + refusal.retryAfter() * 1_000_000_000L;
     }
-    byte[] bytes = JSON.writeValueAsBytes(status(refusal.status(), "Refused").body());
+    byte[] bytes = JSON.writeValueAsBytes(status(refusal.status(), refusal.message()).body());
     exchange.getResponseHeaders().add("Content-Type", "application/json");
     exchange.sendResponseHeaders(refusal.status(), bytes.length);
     exchange.getResponseBody().write(bytes);
@@ -260,6 +264,9 @@ public final class FakeApi implements AutoCloseable {
   private Answer answer(String method, String path, @Nullable String query, byte[] body)
       throws IOException {
     ObjectNode found = objects.get(path);
+    if (parameter(query, "dryRun").isPresent()) {
+      return new Answer(200, found != null ? found : (ObjectNode) JSON.readTree(body));
+    }
     return switch (method) {
       case "GET" ->
           found != null
@@ -351,6 +358,9 @@ public final class FakeApi implements AutoCloseable {
   private static boolean isCollection(String path) {
     return List.of(
             "nodes",
+            "ippools",
+            "blockaffinities",
+            "bgppeers",
             "secrets",
             "configmaps",
             "pods",

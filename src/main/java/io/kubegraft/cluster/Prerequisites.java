@@ -1,0 +1,35 @@
+package io.kubegraft.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What decides whether the cluster can take new nodes, however fit their hosts are.
+///
+/// @param refused writes of a run that the API refused in a dry run
+/// @param setups of the hosts that were asked, by inventory name
+/// @param unread why a host that was asked did not tell, by inventory name
+/// @param endpoint empty where nothing was read of it
+public record Prerequisites(
+    PodNetwork network,
+    List<RefusedWrite> refused,
+    Map<String, NodeSetup> setups,
+    Map<String, String> unread,
+    Optional<EndpointUse> endpoint) {
+  public static final Prerequisites NONE =
+      new Prerequisites(PodNetwork.UNKNOWN, List.of(), Map.of(), Map.of(), Optional.empty());
+
+  public Prerequisites {
+    refused = List.copyOf(refused);
+    setups = Map.copyOf(setups);
+    unread = Map.copyOf(unread);
+  }
+
+  public Optional<NodeSetup> setup(String host) {
+    return Optional.ofNullable(setups.get(host));
+  }
+
+  /// @param what was to be written
+  /// @param why the server's answer
+  public record RefusedWrite(String what, String why) {}
+}
