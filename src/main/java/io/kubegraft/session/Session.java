@@ -1,6 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
@@ -230,7 +231,8 @@ public final class Session implements AutoCloseable {
         PrerequisiteSurvey.look(
             fleet, cluster, spec, scope, forks, Survey.look(fleet, cluster, spec, scope, forks));
     return new Planned(
-        Planner.plan(spec, findings.state(), findings.models(), scope, findings.references()),
+        admitted(
+            Planner.plan(spec, findings.state(), findings.models(), scope, findings.references())),
         findings);
   }
 
@@ -323,7 +325,7 @@ public final class Session implements AutoCloseable {
       Upgrade.Outcome outcome = Upgrade.plan(spec, found, wanted);
       if (supply.isEmpty() || outcome.lacking().filter(supplied::add).isEmpty()) {
         return new Planned(
-            outcome.plan(), new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
+            admitted(outcome.plan()), new Survey.Findings(found.state(), Models.ofNodes(Map.of())));
       }
       supply.get().accept(outcome.lacking().orElseThrow());
     }
@@ -334,7 +336,14 @@ public final class Session implements AutoCloseable {
     Survey.Findings findings =
         PrerequisiteSurvey.look(
             fleet, cluster, wanted, all, forks, Survey.look(fleet, state, wanted, all, forks));
-    return Planner.plan(wanted, findings.state(), findings.models(), all);
+    return admitted(Planner.plan(wanted, findings.state(), findings.models(), all));
+  }
+
+  /// With a note if the cluster would refuse the pods of its trials.
+  private Plan admitted(Plan plan) {
+    return TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
+        .map(plan::with)
+        .orElse(plan);
   }
 
   private static Planned planned(Plan plan, Survey.Leaving found) {

@@ -106,7 +106,10 @@ class TrialIT {
     lab.kubectl("taint", "node", "k8s-node6", "kubegraft.io/grafting:NoSchedule");
     lab.must(Lab.CONTROL_PLANE, "kubectl apply -f - <<'END'\n" + WEBHOOK + "END\n");
     assertThat(ended(6, "apply", "--yes", "-i", GROWN))
-        .contains("failed calling webhook \"pods.closed.example\"", "kubegraft apply --skip-trial");
+        .contains(
+            "failed calling webhook \"pods.closed.example\"",
+            "in a dry run the cluster refuses",
+            "kubegraft apply --skip-trial");
     assertThat(ended(0, "apply", "--skip-trial", "--yes", "-i", GROWN)).contains("no trial");
     lab.assertInService("k8s-node6");
   }

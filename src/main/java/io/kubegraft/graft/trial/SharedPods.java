@@ -147,9 +147,7 @@ final class SharedPods {
             throw new StepException(
                 Code.TRIAL_REFUSED,
                 "the cluster refuses the trial's pod in kube-system: " + why,
-                Next.words(
-                    "allow pods with the label app.kubernetes.io/name=kubegraft-trial in"
-                        + " kube-system"));
+                Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
           });
       Optional<String> failure =
           new Waiting(starting, pause(), progress)

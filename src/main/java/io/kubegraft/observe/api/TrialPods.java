@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The pods by which nodes are tried, in kube-system.
@@ -34,8 +36,9 @@ public final class TrialPods {
   private static final String NAMESPACE = "kube-system";
   private static final String LABEL = "app.kubernetes.io/name";
   private static final String NAME = "kubegraft-trial";
+  public static final String SELECTOR = LABEL + "=" + NAME;
   private static final Next LOOK =
-      Next.kubectl("-n " + NAMESPACE + " get jobs,pods -l " + LABEL + "=" + NAME);
+      Next.kubectl("-n " + NAMESPACE + " get jobs,pods -l " + SELECTOR);
 
   /// The first fits on a full node and under a quota that demands limits; the second takes the
   /// defaults of a LimitRange.
@@ -77,29 +80,55 @@ public final class TrialPods {
 
   /// @return why the API refuses it, if it does
   public Optional<String> create(String name, String node, String image) {
-    List<String> owner =
+    // Not as its controller: the Job would let go of a pod that it has not made.
+    List<OwnerReference> owner =
         timer(name, spec(node, image, RESOURCES.getFirst())).stream()
-            .map(job -> FromApi.text(job.getMetadata().getUid()))
+            .map(job ->
+                new OwnerReferenceBuilder()
+                    .withApiVersion("batch/v1")
+                    .withKind("Job")
+                    .withName(name)
+                    .withUid(job.getMetadata().getUid())
+                    .build())
             .toList();
+    return admitted(
+        name,
+        node,
+        image,
+        pod -> {
+          pod.getMetadata().setOwnerReferences(owner);
+          created(pod);
+        });
+  }
+
+  /// The same in a dry run. A webhook with side effects refuses every dry run, which says nothing.
+  public Optional<String> refusal(String node, String image) {
+    return admitted(
+        newName(),
+        node,
+        image,
+        pod -> {
+          try {
+            once.resource(pod).dryRun().create();
+          } catch (KubernetesClientException e) {
+            if (isRefusal(e)
+                && !String.valueOf(e.getMessage()).contains("does not support dry run")) {
+              throw new Refused(e);
+            }
+          }
+        });
+  }
+
+  /// @return the first refusal, if no form of the pod is admitted
+  private Optional<String> admitted(
+      String name, String node, String image, Consumer<Pod> creating) {
     Optional<String> first = Optional.empty();
     for (String resources : RESOURCES) {
       Pod pod = new Pod();
       pod.setMetadata(metadata(name));
       pod.setSpec(spec(node, image, resources));
-      // Not as its controller: the Job would let go of a pod that it has not made.
-      pod.getMetadata()
-          .setOwnerReferences(
-              owner.stream()
-                  .map(uid ->
-                      new OwnerReferenceBuilder()
-                          .withApiVersion("batch/v1")
-                          .withKind("Job")
-                          .withName(name)
-                          .withUid(uid)
-                          .build())
-                  .toList());
       try {
-        created(pod);
+        creating.accept(pod);
         return Optional.empty();
       } catch (Refused e) {
         first = first.or(() -> Optional.ofNullable(e.getMessage()));

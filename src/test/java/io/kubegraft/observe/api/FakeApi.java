@@ -364,6 +364,7 @@ public final class FakeApi implements AutoCloseable {
             "secrets",
             "configmaps",
             "pods",
+            "jobs",
             "volumeattachments",
             "apiservices",
             "daemonsets",
