@@ -82,7 +82,7 @@ final class NodeWishesReader {
             .map(flag -> flag.group(1));
   }
 
-  /// The second variable is for workers only.
+  /// The second variable is for workers only; older releases of Kubespray have it.
   private Stream<Object> values(String ofAll, String ofWorkers) {
     return Stream.concat(
         value(ofAll).stream(), value(ofWorkers).filter(_ -> is(Role.WORKER)).stream());

@@ -20,7 +20,9 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -32,6 +34,7 @@ final class ClusterAdmission {
   private final Prerequisites found;
   private final List<HostSpec> controlPlanes;
   private final PodAddresses addresses;
+  private final Map<String, String> hostsByProviderId = new HashMap<>();
   private final List<NodeToBe> taken = new ArrayList<>();
 
   ClusterAdmission(ClusterSpec spec, ClusterState state, Prerequisites found, Scope scope) {
@@ -73,6 +76,7 @@ final class ClusterAdmission {
             .or(() -> addresses.inRange(node))
             .or(() -> new NetworkSetup(spec, state, found).trouble(node))
             .or(() -> ProviderId.trouble(node, found))
+            .or(() -> sharedProviderId(node))
             .or(() ->
                 node.controlPlane()
                     ? KubeletAccess.trouble(node.host(), controlPlanes, spec, state, found)
@@ -82,6 +86,20 @@ final class ClusterAdmission {
       taken.add(node);
     }
     return trouble;
+  }
+
+  /// As with one set for a whole group. A Node keeps its provider ID for good.
+  private Optional<LeftOut> sharedProviderId(NodeToBe node) {
+    String host = node.host().name();
+    return ProviderId.of(node, found)
+        .filter(id -> !id.isEmpty())
+        .map(id -> hostsByProviderId.putIfAbsent(id, host))
+        .map(other ->
+            new LeftOut(
+                host,
+                Code.NODE_PROVIDER_ID,
+                "the inventory gives it the same provider ID as " + other,
+                Next.edit("the inventory", "give each host its own --provider-id").thenPlan()));
   }
 
   private Optional<LeftOut> unreadDonor(NodeToBe node) {

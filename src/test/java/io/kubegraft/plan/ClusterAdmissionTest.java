@@ -279,6 +279,13 @@ class ClusterAdmissionTest {
   }
 
   @Test
+  void twoNewNodesNeverGetOneProviderId() {
+    String id = " kubelet_custom_flags=\"['--provider-id=a://i-6']\"";
+
+    assertOut(workers(SIX + id, SEVEN + id), "k8s-node7", Code.NODE_PROVIDER_ID, "k8s-node6");
+  }
+
+  @Test
   void theDonorsZoneIsNamedUnlessTheNewNodeHasItsOwn() {
     cluster.kubeletEnv += "KUBELET_ARGS=\"--node-labels=topology.kubernetes.io/zone=a,env=x\"\n";
     cluster.donor("k8s-node4");

@@ -56,6 +56,7 @@ final class Rotating implements ExecutionCondition {
                   "BlockedPodsIT",
                   "CheckAndTrustIT",
                   "CloudDonorIT",
+                  "ClusterLimitsIT",
                   "DataLostIT",
                   "ExistingContainerdIT",
                   "FromADeskIT",

@@ -41,7 +41,7 @@ public final class SingleEndpoint {
   /// The one node to which a name or address leads.
   ///
   /// @param addresses to which it leads, if it is a name
-  public static Optional<Node> behind(String host, List<String> addresses, ClusterState state) {
+  private static Optional<Node> behind(String host, List<String> addresses, ClusterState state) {
     return state.nodes().stream()
         .filter(Node::controlPlane)
         .filter(node ->

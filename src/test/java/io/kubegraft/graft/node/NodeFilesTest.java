@@ -317,7 +317,31 @@ class NodeFilesTest {
     assertThat(model.files()).noneMatch(file -> file.path().contains("nvidia"));
   }
 
+  @Test
+  void theNewcomerHasItsOwnProviderIdAndNothingOfTheDonorsMachine() {
+    String env = "/etc/kubernetes/kubelet.env";
+    String config = "/etc/kubernetes/kubelet-config.yaml";
+    donor.file(
+        env,
+        donor
+            .text(env)
+            .replace("--config=", "--provider-id=a://i-4 --node-labels=zone=a,env=x --config="));
+    donor.file(config, donor.text(config) + "\nproviderID: a://i-4\n");
+    NodeFiles work = work(List.of(), "a://i-6");
+
+    work.check();
+    work.act((_, _, _) -> {});
+
+    assertThat(newcomer.text(env) + newcomer.text(config))
+        .contains("--provider-id=a://i-6 ", "--node-labels=env=x ")
+        .doesNotContain("i-4", "zone=a");
+  }
+
   private NodeFiles work(List<String> hostsLines) {
+    return work(hostsLines, "");
+  }
+
+  private NodeFiles work(List<String> hostsLines, String providerId) {
     return new NodeFiles(
         new CopyRoutes(Map.of()),
         new DonorFiles(),
@@ -326,7 +350,7 @@ class NodeFilesTest {
         new CopyNodeFiles(
             "k8s-node4",
             new Identity(List.of("k8s-node4"), List.of("10.200.71.14")),
-            new Identity(List.of("k8s-node6"), List.of("10.200.71.16")),
+            new Identity(List.of("k8s-node6"), List.of("10.200.71.16"), providerId),
             Map.of(),
             List.of(),
             List.of(),

@@ -20,6 +20,13 @@ import org.junit.jupiter.api.Test;
 /// The API's objects, as it really fills them: with much left out.
 class FromApiTest {
   @Test
+  void aNodeHasItsPodCidrsOfBothFamilies() {
+    var node = bare().editSpec().withPodCIDRs("10.233.64.0/24", "fd00::/64").endSpec().build();
+
+    assertThat(FromApi.node(node).podCidrs()).containsExactly("10.233.64.0/24", "fd00::/64");
+  }
+
+  @Test
   void aNodeIsToldWithAllThatPlansAreMadeFrom() {
     Node node =
         FromApi.node(

@@ -52,6 +52,26 @@ class StatusTextTest {
           SampleClusters.NOW);
 
   @Test
+  void whatIsWrongWithTheEndpointIsToldToPeopleAndPrograms() {
+    StatusText.Status status =
+        new StatusText.Status(
+                GOOD.cluster(),
+                GOOD.derived(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                GOOD.now(),
+                Map.of(),
+                Optional.of("a:6443 leads only to n1"))
+            .with(Map.of());
+
+    assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 leads");
+    assertThat(StatusJson.render(status)).containsPattern("\"endpointTrouble\" ?: ?\"a:6443 leads");
+  }
+
+  @Test
   void aHealthyClusterIsToldInTwoTables() throws IOException {
     Golden.check("status", StatusText.render(GOOD, Look.plain()));
     Golden.check("status-160", StatusText.render(GOOD, new Look(160, false, true)));
