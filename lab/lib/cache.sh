@@ -14,6 +14,9 @@ hash_of() {
   done | sha256sum | cut -c1-12
 }
 
+# key_of WORD...: the same of names and hashes.
+key_of() { printf '%s\n' "$@" | sha256sum | cut -c1-12; }
+
 # artefact NAME TITLE MAKER...: prints nothing; makes $CACHE/NAME unless it is there. MAKER gets DEST and WORK.
 artefact() {
   local name=$1 title=$2 temp began
@@ -39,8 +42,9 @@ discard() {
 
 # The names of the artefacts of the era that was chosen. A later one's key covers the earlier ones that it is made from.
 #   PARTS  where the era's programs lie; each has bin/
+#   PLAIN_BASE, PLAIN_IMAGES  what BASE and IMAGES are, or at the site are made from
 artefact_names() {
-  local make=$LAB_DIR/make lib=$LAB_DIR/lib files=$LAB_DIR/files codename group trees
+  local make=$LAB_DIR/make lib=$LAB_DIR/lib files=$LAB_DIR/files codename group trees more=()
   codename=$(debian_own_suite)
   era_versions
   PARTS=()
@@ -51,14 +55,20 @@ artefact_names() {
     PARTS+=("$group-$(hash_of "$make/programs.sh" "$LAB_DIR/programs/$group")")
   done
   BASE=$(base_name)
-  IMAGES=images-$ERA-$(printf '%s\n' "${PARTS[@]}" "$(hash_of "$make/images.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX" | sha256sum | cut -c1-12)
+  IMAGES=images-$ERA-$(key_of "${PARTS[@]}" "$(hash_of "$make/images.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX")
+  PLAIN_BASE=$BASE PLAIN_IMAGES=$IMAGES
   trees=("$files/kubeadm" "$lib/packages.sh")
   [ "$MAKER" != kubeadm-keepalived ] || trees+=("$lib/makers/kubeadm.sh" "$files/keepalived")
-  [ "$MAKER" != kubespray ] || trees=("${ERA_TREES[@]/#/$files/}" "$lib/etcd-certificates.sh" "$lib/host-files.sh")
-  START=start-$ERA-$MAKER-$(printf '%s\n' "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" \
-    "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")" | sha256sum | cut -c1-12)
+  [[ $MAKER != kubespray* ]] || trees=("${ERA_TREES[@]/#/$files/}" "$lib/etcd-certificates.sh" "$lib/host-files.sh")
+  if [ "$MAKER" = kubespray-site ]; then
+    site_names
+    trees+=("$lib/makers/kubespray.sh" "$files/site")
+    more=("$SITE_SERVICES")
+  fi
+  START=start-$ERA-$MAKER-$(key_of "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" "${more[@]}" \
+    "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")")
   PART_FOLDERS=${PARTS[*]/#/$CACHE/}
-  export BASE IMAGES START PART_FOLDERS
+  export BASE IMAGES PLAIN_BASE PLAIN_IMAGES START PART_FOLDERS
 }
 
 base_name() { echo "base-$(debian_suite)-$(hash_of "$LAB_DIR/make/base.sh" "$LAB_DIR/files/base")"; }

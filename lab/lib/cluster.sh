@@ -3,7 +3,7 @@
 
 guest_ready() {
   local proxies=${#LAB_WORKERS[@]}
-  [ "$MAKER" = kubespray ] || proxies=0
+  [[ $MAKER = kubespray* ]] || proxies=0
   host_sh "$LAB_CONTROL_PLANE" bash -s -- "$1" "${#LAB_CLUSTER[@]}" "$proxies" <"$LAB_DIR/files/guest/ready.sh"
 }
 
@@ -43,16 +43,21 @@ make_artefacts() {
     say 'the saved starting cluster is older than 180 days; making a new one'
     discard "$CACHE/$START"
   fi
-  if [ -d "$CACHE/$START" ] && [ -d "$CACHE/$BASE" ]; then
-    touch "$CACHE/$START" "$CACHE/$BASE"
+  local needed=("$CACHE/$START" "$CACHE/$BASE")
+  ! is_site || needed+=("$CACHE/$SITE_SERVICES")
+  if ls -d "${needed[@]}" >/dev/null 2>&1; then
+    touch "${needed[@]}"
     discard_unused
     return 0
   fi
   need_space "$CACHE" 12
-  left_of "$BASE" "${PARTS[@]}" "$IMAGES" "$START"
+  local all=("$PLAIN_BASE" "${PARTS[@]}" "$PLAIN_IMAGES" "$START")
+  ! is_site || all+=("$BASE" "$SITE_SERVICES" "$SITE_PROGRAMS" "$IMAGES")
+  left_of "${all[@]}"
   make_programs
-  artefact "$BASE" 'base file system of the hosts' "$LAB_DIR/make/base.sh"
-  artefact "$IMAGES" 'container images' "$LAB_DIR/make/images.sh"
+  artefact "$PLAIN_BASE" 'base file system of the hosts' "$LAB_DIR/make/base.sh"
+  ! is_site || site_make_hosts
+  make_images
   end_lab
   artefact "$START" 'starting cluster: three hosts, kubeadm init and two joins' "$LAB_DIR/make/start.sh"
 }
@@ -78,6 +83,11 @@ Next: the same command without --download; it builds them from Go modules"
     group=${ERA_GROUPS[$i]}
     artefact "${PARTS[$i]}" "${group%-*} $(group_version "$group") from $from" "$LAB_DIR/make/$maker" "$group"
   done
+}
+
+make_images() {
+  artefact "$PLAIN_IMAGES" 'container images' "$LAB_DIR/make/images.sh"
+  ! is_site || site_make_images
 }
 
 parts_missing() {
@@ -152,6 +162,7 @@ start_lab() {
   kernel_modules_load
   cgroup_scope_up
   network_up
+  ! is_site || site_up
   cp -a "$CACHE/$START/ssh" "$RUN/ssh"
   make_hosts_file
   for host in "${LAB_CLUSTER[@]}"; do
@@ -161,6 +172,7 @@ start_lab() {
   for host in "${LAB_HOSTS[@]}"; do [ -e "$RUN/$host/pid" ] || start_host "$host"; done
   for host in "${LAB_HOSTS[@]}"; do host_wait_booted "$host"; done
   wait_cluster_ready "$since" 180
+  ! is_site || wait_until_told 120 "$RUN/not-ready" site_has_metrics || fail "metrics-server does not know all nodes: $(cat "$RUN/not-ready")"
   echo "$ERA" >"$RUN/era"
   echo "$MAKER" >"$RUN/maker"
   echo "$START $BASE" >"$RUN/up"

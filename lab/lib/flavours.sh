@@ -23,12 +23,13 @@ flavour_lower() {
   LOWER=$CACHE/$base/root
   if [ -e "$dir/suite" ]; then
     suite=$(cat "$dir/suite")
+    [[ $base != site-* ]] || fail "hosts of the flavour $1 have no systemd-resolved, which the site needs: lab/lab down; lab/lab up"
     base=$(KUBEGRAFT_LAB_SUITE=$suite base_name)
     LOWER=$CACHE/$base/root
     KUBEGRAFT_LAB_SUITE=$suite artefact "$base" "base file system of hosts of $suite (debootstrap; about 1 min)" "$LAB_DIR/make/base.sh"
   fi
   if [ ! -e "$dir/packages" ] && [ ! -e "$dir/layer.sh" ]; then return 0; fi
-  name=flavour-$1-$(printf '%s\n' "$base" "$(hash_of "$LAB_DIR/make/flavour.sh" "$dir")" | sha256sum | cut -c1-12)
+  name=flavour-$1-$(key_of "$base" "$(hash_of "$LAB_DIR/make/flavour.sh" "$dir")")
   artefact "$name" "hosts of the flavour $1" "$LAB_DIR/make/flavour.sh" "$1" "$LOWER"
   LOWER=$CACHE/$name/layer:$LOWER
 }

@@ -14,6 +14,7 @@ left_usual() {
     containerd-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 65; fi ;;
     etcd-* | crictl-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 30; fi ;;
     cni-plugins-* | runc-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 12; fi ;;
+    site-programs-*) echo 200 ;;
     start-*) echo 60 ;;
     *) echo 40 ;;
   esac

@@ -72,10 +72,11 @@ slow_cable() {
   pid_stamp $! >"$RUN/$host/cable.pid"
 }
 
-slow_cable_end() {
+# process_end PID-FILE
+process_end() {
   local pid
-  if pid=$(stamped_pid "$RUN/$1/cable.pid"); then kill -KILL "$pid"; fi
-  rm -f "$RUN/$1/cable.pid"
+  if pid=$(stamped_pid "$1"); then kill -KILL "$pid"; fi
+  rm -f "$1"
 }
 
 netns_exists() { [ -e "/run/netns/$1" ]; }
@@ -83,13 +84,14 @@ netns_exists() { [ -e "/run/netns/$1" ]; }
 host_network_down() {
   local ns
   ns=$(netns_of "$1")
-  slow_cable_end "$1"
+  process_end "$RUN/$1/cable.pid"
   if netns_exists "$LAB_NAME"; then ip -n "$LAB_NAME" link del "$1" 2>/dev/null || true; fi
   if netns_exists "$ns"; then ip netns del "$ns"; fi
 }
 
 network_down() {
-  local host
+  local host server
+  for server in "$RUN"/site/*.pid; do process_end "$server"; done
   for host in "${LAB_HOSTS[@]}" far; do host_network_down "$host"; done
   if netns_exists "$LAB_NAME"; then ip netns del "$LAB_NAME"; fi
 }

@@ -10,9 +10,9 @@ cmd_release() {
   artefact_names
   export LAB_DIR CACHE RUN LAB_NAME ERA MAKER
   need_space "$CACHE" 6
-  left_of "${PARTS[@]}" "$IMAGES"
+  left_of "${PARTS[@]}" "$PLAIN_IMAGES"
   make_programs
-  artefact "$IMAGES" 'container images' "$LAB_DIR/make/images.sh"
+  make_images
   local name dest
   dest=$2/$ERA_KUBERNETES/linux-$(dpkg --print-architecture)
   mkdir -p "$dest"
@@ -43,14 +43,15 @@ companion() {
   (cd "$root/$1/$system" && sha256sum "$1-$2" >"$1-$2.sha256")
 }
 
-# cmd_images: there is no registry, and a drain moves the lab's workloads to nodes that have joined without their images.
+# cmd_images: no registry has them, and a drain moves the lab's workloads to nodes that have joined without their images.
 cmd_images() {
   need_root
   artefact_names
-  local host name
+  local host name names=(busybox coredns)
+  ! is_site || names+=(metrics-server)
   for host in "${LAB_HOSTS[@]}"; do
     "$LAB_DIR/lab" sh "$host" test -S /run/containerd/containerd.sock </dev/null || continue
-    for name in busybox coredns; do
+    for name in "${names[@]}"; do
       "$LAB_DIR/lab" sh "$host" ctr -n k8s.io images import --platform "linux/$(dpkg --print-architecture)" - \
         <"$CACHE/$IMAGES/$name.tar" >/dev/null
     done

@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,34 @@ class FlavoursIT {
     assertThat(said).contains("nftables", "ufw");
     assertThat(lab.must("k8s-node2", "nft list tables")).doesNotContain("inet filter");
     assertThat(lab.must("k8s-node3", "ufw status")).contains("inactive");
+  }
+
+  @Test
+  void hostsWithNetworkManagerAndFirewalldOrWithDnfBecomeWorkers(Lab lab) {
+    lab.blank();
+    lab.flavour("k8s-node2", "network-manager");
+    lab.flavour("k8s-node3", "dnf");
+    assertThat(lab.must("k8s-node2", "nft list tables")).contains("firewalld");
+    assertThat(lab.sh("k8s-node3", "command -v iptables").exit()).isNotEqualTo(0);
+
+    String said = graft(lab, "k8s-node2", "k8s-node3");
+
+    assertThat(said).contains("firewalld", "install iptables");
+    lab.must("k8s-node3", "rpm -q iptables && iptables -S");
+    // After a boot the firewall is still off, and NetworkManager still has the host's link.
+    lab.off("k8s-node2");
+    lab.on("k8s-node2");
+    lab.must("k8s-node2", "systemctl is-system-running --wait; nm-online --quiet --timeout 60");
+    assertThat(lab.must("k8s-node2", "nft list tables")).doesNotContain("firewalld");
+    assertThat(lab.must("k8s-node2", "nmcli -g GENERAL.CONNECTION device show eth0"))
+        .isEqualTo("site\n");
+    Lab.until(
+        "the API server reaches the kubelet",
+        Duration.ofMinutes(2),
+        () ->
+            lab.sh(Lab.CONTROL_PLANE, "kubectl get --raw /api/v1/nodes/k8s-node2/proxy/healthz")
+                .out()
+                .equals("ok"));
   }
 
   @Test

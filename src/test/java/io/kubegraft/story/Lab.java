@@ -117,6 +117,24 @@ final class Lab {
     ofKubeadm = byKubeadm;
   }
 
+  /// Another starting cluster, at a site; the first time it is built.
+  void site() {
+    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+    LocalProgram.start(List.of(PROGRAM, "up", "--site"), Map.of())
+        .await(Duration.ofMinutes(40))
+        .mustBeOk();
+    used.clear();
+    off.clear();
+    ofKubeadm = false;
+  }
+
+  /// Every request that the site's proxy got since the lab was started.
+  String proxyLog() {
+    return LocalProgram.run(
+            List.of("bash", "-c", ". lab/lib/common.sh; cat \"$RUN/site/proxy.log\""))
+        .mustBeOk();
+  }
+
   /// The usual one again, and near.
   void usual() {
     up();
