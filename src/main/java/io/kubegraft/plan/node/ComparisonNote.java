@@ -2,6 +2,7 @@ package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.Comparison;
 import io.kubegraft.cluster.HostItem;
+import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.Tools;
 import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.host.Mend;
@@ -33,7 +34,7 @@ public final class ComparisonNote {
     for (Graft graft : grafts) {
       Comparison comparison = comparisons.get(graft.name());
       List<Step> own = byHost.get(graft.name());
-      if (comparison == null || own == null) {
+      if (comparison == null || own == null || graft.node().isEmpty()) {
         continue;
       }
       if (comparison.lacking().isEmpty()) {
@@ -98,7 +99,12 @@ public final class ComparisonNote {
     private final Set<String> hostNames = new HashSet<>();
 
     Covered(Graft graft, List<Step> steps) {
-      graft.node().ifPresent(node -> files.addAll(node.model().settings().stays().keySet()));
+      NodeModel donor = graft.node().orElseThrow().model();
+      files.addAll(donor.settings().stays().keySet());
+      donor
+          .extras(graft.host().setup().files())
+          .values()
+          .forEach(it -> files.addAll(it.stays().keySet()));
       packages.addAll(graft.host().setup().packages());
       settings.addAll(graft.host().setup().sysctls().keySet());
       for (Mend mend : graft.prepare().mends()) {
