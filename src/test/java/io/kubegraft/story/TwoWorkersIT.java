@@ -99,4 +99,9 @@ class TwoWorkersIT {
     assertThat(second.opened()).containsExactlyInAnyOrderElementsOf(named);
     lab.assertInService("k8s-node6");
   }
+
+  @Test
+  void twoWorkersLeaveWithoutHarm(Lab lab) {
+    new LeavingWorkers(state).tell(lab);
+  }
 }
