@@ -29,7 +29,7 @@ public final class OwnName {
 
   /// The name that a host is to get and hasn't yet. Seen by itself, only a host without one does.
   static Optional<String> next(HostFacts facts, Expectations expectations) {
-    return (expectations.cluster().isEmpty() && isNone(facts.hostname())
+    return (expectations.donor().isEmpty() && isNone(facts.hostname())
             ? Optional.of(expectations.host()).filter(OwnName::isHostname)
             : expectations.setup().hostname())
         .filter(name -> !name.equals(facts.hostname()));
