@@ -102,7 +102,7 @@ final class RuntimePods {
             .replaceFirst("^.*? desc = (.*?)\"?$", "$1")
             .replace("\\\"", "\"")
             .replaceFirst("^failed to destroy network for sandbox \"\\w*\": ", "");
-    return cause.isBlank() || cause.equals("context deadline exceeded")
+    return cause.isBlank() || logLine.contains("code = DeadlineExceeded")
         ? "no answer in time"
         : cause;
   }

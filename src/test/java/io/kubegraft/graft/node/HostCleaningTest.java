@@ -115,6 +115,20 @@ class HostCleaningTest {
   }
 
   @Test
+  void aTimeoutIsSaidInPlainWords() {
+    host.tool(
+        "crictl",
+        """
+        [ $3 != pods ] || { echo a1; exit; }
+        echo 'rpc error: code = DeadlineExceeded desc = stream terminated by RST_STREAM' >&2
+        exit 1
+        """);
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {}))
+        .hasMessageContaining("a1: no answer in time");
+  }
+
+  @Test
   void theKeysGoThoughAVolumeStaysMountedAndTheNextRunContinues() {
     host.file(
         "/proc/mounts", "nfs " + host.path("/var/lib/kubelet") + "/pods/7f/data nfs rw 0 0\n");
