@@ -93,7 +93,8 @@ class CoordinatorSearchTest {
     api.put(
         "/api/v1/namespaces/kube-system/pods/kube-apiserver-k8s-node1",
         """
-        {"metadata": {"name": "kube-apiserver-k8s-node1", "labels": {"component": "kube-apiserver"}},
+        {"metadata": {"name": "kube-apiserver-k8s-node1", "labels": {"component": "kube-apiserver"},
+          "annotations": {"kubernetes.io/config.mirror": "1"}},
          "spec": {"nodeName": "k8s-node1", "containers": []}, "status": {}}
         """);
     try (LiveCluster cluster = connect(THREE, List.of())) {

@@ -29,12 +29,12 @@ public final class Releases {
   public RunningVersions read() {
     Map<String, Set<String>> controlPlanes = new TreeMap<>();
     for (Pod pod :
-        client
-            .pods()
-            .inNamespace("kube-system")
-            .withLabelIn("component", COMPONENTS.toArray(String[]::new))
-            .list()
-            .getItems()) {
+        StaticPods.mirrors(
+            client
+                .pods()
+                .inNamespace("kube-system")
+                .withLabelIn("component", COMPONENTS.toArray(String[]::new))
+                .list())) {
       versions(pod.getSpec().getContainers())
           .forEach(version ->
               controlPlanes

@@ -84,8 +84,16 @@ public final class StaticPods {
                 .anyMatch(proxy -> name.equals(proxy + "-" + node)));
   }
 
+  /// The mirrors of static pods that have this label.
   static List<Pod> with(KubernetesClient client, String label, String value) {
-    return client.pods().inNamespace("kube-system").withLabel(label, value).list().getItems();
+    return mirrors(client.pods().inNamespace("kube-system").withLabel(label, value).list());
+  }
+
+  /// A workload may have any label. One with a mirror's annotation is run by no kubelet.
+  static List<Pod> mirrors(PodList pods) {
+    return pods.getItems().stream()
+        .filter(pod -> pod.getMetadata().getAnnotations().containsKey(MIRROR))
+        .toList();
   }
 
   /// What is not as it shall be; empty if each runs, is ready, and is shown as it is.

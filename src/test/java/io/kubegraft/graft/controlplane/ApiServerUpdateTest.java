@@ -125,7 +125,8 @@ class ApiServerUpdateTest extends AgainstFakeApi {
         MIRROR,
         """
         {"kind": "Pod", "apiVersion": "v1",
-         "metadata": {"name": "kube-apiserver-node1", "labels": {"component": "kube-apiserver"}},
+         "metadata": {"name": "kube-apiserver-node1", "labels": {"component": "kube-apiserver"},
+           "annotations": {"kubernetes.io/config.mirror": "1"}},
          "spec": {"nodeName": "node1", "containers": []}, "status": {}}
         """);
     host.process(4242, "kube-apiserver", "--etcd-servers=" + ONE, "--secure-port=6443");

@@ -61,8 +61,9 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
       fake.put(
           "/api/v1/namespaces/kube-system/pods/" + program + "-" + node,
           """
-          {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "%1$s-%2$s", "labels": {"component": "%1$s"}},
-           "spec": {"nodeName": "%2$s", "containers": [{"image": "own.example/%1$s:%3$s"}]}}
+          {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "%1$s-%2$s", "labels": {"component": "%1$s"},
+            "annotations": {"kubernetes.io/config.mirror": "1"}},
+           "spec": {"nodeName": "%2$s", "containers": [{"image": "own.example/%1$s:%3$s"}]}, "status": {}}
           """
               .formatted(program, node, version));
     }
@@ -115,6 +116,19 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
         .anyMatch(line -> line.endsWith("/kube-scheduler.yaml:the host's own"))
         .anyMatch(line -> line.matches(".*/kube-controller-manager.*https_proxy.*its.*"));
     assertThat(host.has("/run/kubegraft-patches")).isFalse();
+  }
+
+  @Test
+  void aWorkloadWithTheLabelsOfAnApiServerIsNone() {
+    fake.put(
+        "/api/v1/namespaces/kube-system/pods/kube-apiserver-w",
+        """
+        {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "kube-apiserver-w", "labels": {"component": "kube-apiserver"}},
+         "spec": {"nodeName": "w", "containers": [{"image": "own.example/kube-apiserver:v1.30.0"}]}, "status": {}}
+        """);
+
+    assertThat(api.releases().read().controlPlanes()).containsOnlyKeys("cp-1");
+    assertThat(api.apiServers()).hasSize(1);
   }
 
   @Test

@@ -51,7 +51,8 @@ class PodNetworkReaderTest extends AgainstFakeApi {
         "/api/v1/namespaces/kube-system/pods/kcm",
         """
         {"apiVersion": "v1", "kind": "Pod",
-         "metadata": {"name": "kcm", "labels": {"component": "kube-controller-manager"}},
+         "metadata": {"name": "kcm", "labels": {"component": "kube-controller-manager"},
+           "annotations": {"kubernetes.io/config.mirror": "1"}},
          "spec": {"containers": [{"command": ["kube-controller-manager", "%s"]}]}}
         """
             .formatted(flags.replace(" ", "\", \"")));
