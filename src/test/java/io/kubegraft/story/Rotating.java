@@ -61,7 +61,6 @@ final class Rotating implements ExecutionCondition {
                   "ExistingContainerdIT",
                   "FromADeskIT",
                   "GrowAllAtOnceIT$ThenOneIsDown",
-                  "NamesakesIT",
                   "SiblingsIT",
                   "TwoWorkersIT",
                   "UnlikeMachinesIT")));
