@@ -1,5 +1,6 @@
 package io.kubegraft.graft.trial;
 
+import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
@@ -26,7 +27,8 @@ record PodPackets(Host host, String uid) {
 
   /// The image of the pods' sandboxes on a host.
   static String pauseImage(Host host) {
-    return host.must(Script.beside(PodPackets.class, "image.sh"), LIMIT).strip();
+    String script = Script.beside(PodPackets.class, "image.sh");
+    return host.must(given(script, RuntimeKind.functions()), LIMIT).strip();
   }
 
   /// Each call is a function and its arguments; all run side by side.
