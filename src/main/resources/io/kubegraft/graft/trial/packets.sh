@@ -30,12 +30,12 @@ tcp() {
 
 connect() { echo "$1 $(tcp "$2" "$3")"; }
 
-# $1 is a query for the API's Service, in octal escapes. dd makes one datagram of it.
+# $1 is a query for the API's Service, in octal escapes. dd makes one datagram of it; busybox's only if ibs and obs differ.
 dns() {
   local said=$'no nameserver in its resolv.conf' header=()
   for _ in ${resolver:+1 2}; do
     # shellcheck disable=SC2059
-    said=$({ exec 3<>"/dev/udp/$resolver/53" && printf "$1" | dd ibs=512 obs=512 >&3 2>/dev/null &&
+    said=$({ exec 3<>"/dev/udp/$resolver/53" && printf "$1" | dd ibs=1 obs=512 >&3 2>/dev/null &&
       timeout 1 dd bs=512 count=1 <&3 | od -An -tu1 -N8 | sed 's/^/header/'; } 2>&1)
     if [[ $said =~ header([ 0-9]+) ]]; then
       read -ra header <<<"${BASH_REMATCH[1]}"
@@ -68,16 +68,24 @@ arrives() {
   [[ $said == *refused* && $(counter Ip FragOKs) == "$pieces" ]]
 }
 
+# Whether it is the pod at $1 that refuses. A firewall that rejects is "refused" too, but sends ICMP. Other trials in this
+# pod cause ICMP as well, so one refusal without it is looked for.
+resets() {
+  local before said
+  for _ in 1 2 3 4; do
+    before=$(counter Icmp InDestUnreachs)
+    said=$(tcp "$1" "$closed_port")
+    [[ $said == *refused* ]] || { echo "$said" && return; }
+    [[ $(counter Icmp InDestUnreachs) != "$before" ]] || { echo ok && return; }
+  done
+  echo 'rejected by a firewall'
+}
+
 # Addresses of other pods. Silent ones are waited for side by side; counters are read for one after the other.
 pods() {
-  local address said segments size
+  local address said size
   for address in "$@"; do connect "$address" "$address" "$closed_port" & done | sort | while read -r address said; do
-    if [[ $said == *refused* ]]; then
-      # A firewall that rejects is "refused" too, but sends ICMP.
-      segments=$(counter Tcp InSegs)
-      said=$(tcp "$address" "$closed_port")
-      [[ $said != *refused* ]] || if [[ $(counter Tcp InSegs) == "$segments" ]]; then said='rejected by a firewall'; else said=ok; fi
-    fi
+    [[ $said != *refused* ]] || said=$(resets "$address")
     echo "pod/$address $said"
     [[ $said == ok ]] || continue
     size=$(mtu "$address")

@@ -82,6 +82,20 @@ class PacketsTest {
         .containsExactly("pod/192.0.2.22 No route to host");
   }
 
+  /// A trial's pod gets segments meanwhile: from the API, and from the other pods.
+  @Test
+  void aFirewallThatRejectsIsNoPodWhileOtherSegmentsArrive() throws Exception {
+    assertThat(
+            said(
+                """
+                forward reject
+                in_pod a 'eval "only_$(declare -f tcp)"
+                  tcp() { only_tcp 192.0.2.11 9 >/dev/null; only_tcp "$@"; }
+                  pods 192.0.2.22'
+                """))
+        .containsExactly("pod/192.0.2.22 rejected by a firewall");
+  }
+
   @Test
   void anMtuThatIsTooLargeIsFoundWhetherARouterSaysSoOrNot() throws Exception {
     for (String fault :
