@@ -155,8 +155,13 @@ final class SharedPods {
               .map(why -> why + warning())
               .or(() -> state.waiting().filter(_ -> state.over()))
               .map(why -> "on " + party.node() + ": " + why);
+      // A kubelet without room has not tried: that excuses no other node whose pod does not start.
+      boolean full = state.waiting().filter(why -> why.matches("(OutOf|Evicted).*")).isPresent();
       return new Started(
-          new Attempt(Kind.START, party.name(), "", failure), state.uid(), state.address(), image);
+          new Attempt(full ? Kind.ASK : Kind.START, party.name(), "", failure),
+          state.uid(),
+          state.address(),
+          image);
     }
 
     /// With AlwaysPullImages and no registry the container never runs. Its sandbox does, and has

@@ -15,6 +15,7 @@ import io.kubegraft.problem.Next;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,10 @@ public final class Trial {
   private final Set<String> tried;
   private final Progress progress;
   private final List<Pod> pods = new CopyOnWriteArrayList<>();
+
+  /// Attempts that were a fault in some round, as they are once they work.
+  private final Set<Attempt> awaited = new HashSet<>();
+
   private Verdict verdict = Verdict.all(List.of());
 
   private Trial(Probes probes, List<Party> tried, Optional<Party> sibling, Progress progress) {
@@ -78,6 +83,8 @@ public final class Trial {
       round();
       if (needsThirdPod()) {
         startThirdPod();
+        // Between two pods every failure looked like a fault.
+        awaited.clear();
         round();
       }
     }
@@ -89,12 +96,19 @@ public final class Trial {
 
   /// A pod that did not start was waited for already.
   private boolean mayChange() {
-    return verdict.faults().stream().anyMatch(fault -> fault.first().kind() != Kind.START);
+    List<Attempt> starts = pods.stream().map(Pod::start).toList();
+    return !awaited.isEmpty()
+        || verdict.faults().stream().anyMatch(fault -> !starts.contains(fault.first()));
   }
 
+  /// Of many rounds one may lose a sibling's packet, or find the API server busy. A fault is a note
+  /// in that round, or is not tried; so only its own success ends the wait early.
   private Optional<String> fault() {
     round();
-    return verdict.faults().stream().findFirst().map(Finding::inWords);
+    return verdict.faults().stream()
+        .findFirst()
+        .map(Finding::inWords)
+        .or(() -> awaited.stream().findAny().map(attempt -> attempt.kind().failed()));
   }
 
   private void round() {
@@ -121,6 +135,11 @@ public final class Trial {
                 parties.stream().map(party -> () -> probes.toKubelet(server, party.node())));
     sideBySide(Stream.concat(fromPods, toKubelets)).forEach(attempts::addAll);
     verdict = Verdict.of(attempts, tried, parties.size() == 1);
+    attempts.forEach(awaited::remove);
+    verdict.faults().stream()
+        .flatMap(fault -> fault.failures().stream())
+        .filter(it -> it.kind() != Kind.ASK && it.kind() != Kind.START)
+        .forEach(it -> awaited.add(Attempt.worked(it.kind(), it.from(), it.to())));
   }
 
   private static Attempt silent(ApiServer server, String why) {

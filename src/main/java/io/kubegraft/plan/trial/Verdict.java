@@ -102,6 +102,10 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
     if (failure.kind() == Kind.SERVING) {
       return List.of();
     }
+    if ((failure.kind() == Kind.API_SERVICE || failure.kind() == Kind.API_SERVER)
+        && noPodLeavesItsNode(all)) {
+      return List.of();
+    }
     if (ends.stream().allMatch(node -> inPlaceOf(node, failure, all).isEmpty())) {
       return alone ? List.of() : withoutComparison(failure, ends, all);
     }
@@ -113,6 +117,21 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
               && others.stream().allMatch(it -> it.works() || tried.contains(it.other(end)));
         })
         .toList();
+  }
+
+  /// As under a NetworkPolicy that denies all. Some pod networks spare packets for the pod's own
+  /// node, so that a pod beside an API server still reaches it: that is nothing to compare with.
+  private static boolean noPodLeavesItsNode(List<Attempt> all) {
+    List<Attempt> leaving =
+        all.stream()
+            .filter(it ->
+                it.kind() == Kind.POD
+                    || (it.kind() == Kind.API_SERVER && !it.from().equals(it.to())))
+            .toList();
+    long pods =
+        leaving.stream().filter(it -> it.kind() == Kind.POD).map(Attempt::to).distinct().count();
+    // Of two pods one may be cut off.
+    return pods > 2 && leaving.stream().noneMatch(Attempt::works);
   }
 
   /// The other end may be a sibling that others reach, or that reaches others.

@@ -173,6 +173,40 @@ class TrialTest {
   }
 
   @Test
+  void aFaultOutlastsARoundInWhichTheSiblingFailsToo() {
+    AtomicInteger rounds = new AtomicInteger();
+    cluster.closed =
+        it ->
+            it.kind() == Kind.KUBELET && (it.to().equals("node6") || rounds.incrementAndGet() == 2);
+
+    assertThatThrownBy(() -> pass("node6", Optional.of("node4"), Duration.ofMillis(1)))
+        .hasMessageContaining("- " + Kind.KUBELET.failed());
+  }
+
+  /// A policy that is enforced where packets are forwarded spares those for the pod's own node.
+  @Test
+  void aPolicyIsNoFaultWhereOnlyTheApiServersOwnNodeReachesIt() {
+    cluster.closed =
+        it ->
+            it.kind() == Kind.POD
+                || (List.of(Kind.API_SERVICE, Kind.API_SERVER).contains(it.kind())
+                    && !it.from().equals("node1"));
+
+    assertThat(pass("node6", Optional.of("node1"), Duration.ZERO)).contains("Note: ");
+    assertThat(verify().faults()).isEmpty();
+  }
+
+  @Test
+  void withoutSuchAPolicyTheApiServersOwnNodeIsASibling() {
+    cluster.closed = it -> it.kind() == Kind.API_SERVER && it.from().equals("node6");
+    assertThatThrownBy(() -> pass("node6", Optional.of("node1"), Duration.ZERO))
+        .hasMessageContaining("- " + Kind.API_SERVER.failed());
+
+    cluster.closed = cluster.closed.or(it -> it.kind() == Kind.POD);
+    assertThat(failure()).hasMessageContaining("- " + Kind.API_SERVER.failed());
+  }
+
+  @Test
   void anErrorLeavesNoPod() {
     cluster.closed =
         it -> {
