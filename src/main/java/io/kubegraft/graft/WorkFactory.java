@@ -46,6 +46,7 @@ import io.kubegraft.graft.node.ControlPlaneStop;
 import io.kubegraft.graft.node.CordonNode;
 import io.kubegraft.graft.node.DeadNode;
 import io.kubegraft.graft.node.DrainNode;
+import io.kubegraft.graft.node.EarlyTrial;
 import io.kubegraft.graft.node.FinishHost;
 import io.kubegraft.graft.node.HostCleaning;
 import io.kubegraft.graft.node.JoinAfterCopies;
@@ -143,7 +144,13 @@ public final class WorkFactory {
       case Action.Finish finish -> {
         PodTrouble pods = new PodTrouble(cluster.api());
         yield new FinishHost(
-            fleet.host(finish.donor()), host, finish, () -> pods.blocking(finish.nodeName()));
+            fleet.host(finish.donor()),
+            host,
+            finish,
+            () -> pods.blocking(finish.nodeName()),
+            new EarlyTrial(
+                trial(host, finish.nodeName(), finish.trial()),
+                () -> pods.allRun(finish.nodeName())));
       }
       case Action.VerifyNode verify ->
           new NodeProof(

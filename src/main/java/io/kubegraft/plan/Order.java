@@ -254,7 +254,7 @@ final class Order {
   /// The last step on the host itself.
   private Step finished(Graft graft) {
     return NodeSteps.of(graft, graft.node().orElseThrow(), spec, state)
-        .finish(steps, kubelet(graft))
+        .finish(steps, kubelet(graft), scope.accepted())
         .orElseGet(() -> kubelet(graft));
   }
 

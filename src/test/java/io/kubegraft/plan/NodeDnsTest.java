@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.cluster.HostFacts.Resolver;
 import io.kubegraft.cluster.Site;
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action.Finish;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.problem.Hint;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -91,6 +98,24 @@ class NodeDnsTest {
         .singleElement()
         .satisfies(out -> assertThat(out.what()).contains("127.0.0.53", "forward to itself"));
     assertThat(plan(STUB, Set.of(), STUB).leftOut()).isEmpty();
+  }
+
+  @Test
+  void theCommandThatIsAdvisedForSuchAHostLetsItIn(@TempDir Path root) {
+    RootedHost host = new RootedHost("k8s-node6", root);
+    host.file("/etc/resolv.conf", "nameserver 127.0.0.53\n");
+    host.file("/run/systemd/resolve/resolv.conf", "nameserver 10.0.0.2\n");
+    Supplier<Plan> plan =
+        () ->
+            plan(
+                Kind.NOBODY.resolver(true),
+                Set.of(),
+                new HostProbe().look(host, HostProbe.Ask.standard()).kept().resolver());
+    Hint.OnHost advice = (Hint.OnHost) plan.get().leftOut().getFirst().next().hints().getFirst();
+
+    host.must(advice.command(), Duration.ofSeconds(10));
+
+    assertThat(plan.get().leftOut()).isEmpty();
   }
 
   private static Plan plan(Resolver donor, Set<DnsClient> settings, Resolver newcomer) {

@@ -15,6 +15,7 @@ import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -191,7 +192,8 @@ final class PlannerTest {
                 true,
                 false,
                 List.of(),
-                Optional.of("kubernetes.default.svc.cluster.local")));
+                Optional.of("kubernetes.default.svc.cluster.local"),
+                NodeTrial.of(false, Optional.of(new NodeTrial.Sibling("k8s-node4", "k8s-node4")))));
     assertThat(plan.steps())
         .filteredOn(step -> step.id().equals("verify/k8s-node6"))
         .singleElement()

@@ -40,6 +40,7 @@ public final class FinishHost implements Work {
   private final Host newcomer;
   private final Finish action;
   private final Supplier<Optional<PodTrouble.Blocked>> blocked;
+  private final EarlyTrial trial;
   private final HostDns dns;
   private final Brought brought;
   private final Duration lookUpLimit;
@@ -47,8 +48,12 @@ public final class FinishHost implements Work {
 
   /// @param blocked what keeps pods away from the node, on whom the cluster's DNS depends there
   public FinishHost(
-      Host donor, Host newcomer, Finish action, Supplier<Optional<PodTrouble.Blocked>> blocked) {
-    this(donor, newcomer, action, blocked, LOOK_UP_LIMIT);
+      Host donor,
+      Host newcomer,
+      Finish action,
+      Supplier<Optional<PodTrouble.Blocked>> blocked,
+      EarlyTrial trial) {
+    this(donor, newcomer, action, blocked, trial, LOOK_UP_LIMIT);
   }
 
   /// For tests, which don't wait for long.
@@ -57,7 +62,9 @@ public final class FinishHost implements Work {
       Host newcomer,
       Finish action,
       Supplier<Optional<PodTrouble.Blocked>> blocked,
+      EarlyTrial trial,
       Duration lookUpLimit) {
+    this.trial = trial;
     this.lookUpLimit = lookUpLimit;
     this.dns = new HostDns(donor, newcomer, action);
     this.brought = new Brought(newcomer);
@@ -148,13 +155,18 @@ public final class FinishHost implements Work {
             Next.kubectl("-n kube-system get pods -o wide -l k8s-app=kube-dns").thenApply());
     try {
       new Waiting(DNS_LIMIT, Duration.ofSeconds(1), progress)
-          .until(() -> dnsIsAway(endpoint, next), Code.NODE_FILE, Next.none());
+          .until(() -> orTrial(dnsIsAway(endpoint, next), progress), Code.NODE_FILE, Next.none());
     } catch (StepException e) {
       if (e.code() != Code.NODE_FILE) {
         throw e;
       }
       throw new StepException(Code.NODE_FILE, String.valueOf(e.getMessage()), next.get(), e);
     }
+  }
+
+  private Optional<String> orTrial(Optional<String> failure, Progress progress) {
+    failure.ifPresent(_ -> trial.dnsFailed(progress));
+    return failure;
   }
 
   /// @param next told how to see more of what is in the way
@@ -205,7 +217,7 @@ public final class FinishHost implements Work {
     new Waiting(lookUpLimit, Duration.ofSeconds(1), progress)
         .until(
             () ->
-                dns.unresolved()
+                orTrial(dns.unresolved(), progress)
                     .map(name ->
                         "%s has the DNS settings of %s, but can't resolve %s, and %2$s can"
                             .formatted(newcomer.name(), donor.name(), name)),

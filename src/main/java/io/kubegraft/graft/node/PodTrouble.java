@@ -123,6 +123,19 @@ public final class PodTrouble {
     return blocked;
   }
 
+  /// Whether the node is Ready, and every DaemonSet that wants it has a ready pod there.
+  public boolean allRun(String nodeName) {
+    NodePods pods = api.daemonPodsOn(nodeName);
+    return api.nodes()
+        .named(nodeName)
+        .filter(node -> node.ready().isHealthy())
+        .filter(node ->
+            api.daemonSets().stream()
+                .filter(set -> set.wants(node.labels(), node.taints()))
+                .allMatch(set -> pods.ready().contains(set.fullName())))
+        .isPresent();
+  }
+
   private Optional<Blocked> blocked(Node node) {
     NodePods pods = api.daemonPodsOn(node.name());
     return api.daemonSets().stream()

@@ -254,7 +254,7 @@ public final class NodeSteps {
   }
 
   /// What is done to the host last; nothing where the donor shows none of it.
-  public Optional<Step> finish(StepList steps, Step kubelet) {
+  public Optional<Step> finish(StepList steps, Step kubelet, Scope.Accepted by) {
     HostFacts.Kept donors = state.facts(donor.name()).orElseThrow().kept();
     NodeDns dns = dns();
     boolean resolver = dns.writesResolvConf() || !dns.clients().isEmpty();
@@ -271,7 +271,8 @@ public final class NodeSteps {
                     kubeconfig,
                     dns.clients(),
                     Optional.of("kubernetes.default.svc." + state.settings().dnsDomain())
-                        .filter(_ -> dns.resolvesServices())),
+                        .filter(_ -> dns.resolvesServices()),
+                    resolver ? trial(by) : NodeTrial.SKIPPED),
                 resolver
                     ? "the host can then resolve the cluster's names; written once the cluster's"
                         + " DNS answers there"
@@ -344,12 +345,15 @@ public final class NodeSteps {
             state.node(donor.nodeName()).map(Node::taints).orElse(List.of()).stream()
                 .filter(taint -> !Node.isOfCondition(taint))
                 .toList(),
-            NodeTrial.of(
-                by.skipTrial(),
-                Optional.of(new NodeTrial.Sibling(donor.name(), donor.nodeName())))),
+            trial(by)),
         "the node is complete only when its DaemonSet pods run"
             + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its siblings do"),
         after);
+  }
+
+  private NodeTrial trial(Scope.Accepted by) {
+    return NodeTrial.of(
+        by.skipTrial(), Optional.of(new NodeTrial.Sibling(donor.name(), donor.nodeName())));
   }
 
   /// Where the donor's kubelet asks the cluster for the certificate that it serves with. Before the

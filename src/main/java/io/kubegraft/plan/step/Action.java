@@ -451,20 +451,22 @@ public sealed interface Action
   /// @param kubeconfig whether /root/.kube/config becomes a copy of the host's own admin.conf
   /// @param dnsClients those that get the donor's settings
   /// @param lookUp a name that the host must resolve afterwards, if the donor does
+  /// @param trial is made here already if the cluster's DNS does not answer
   record Finish(
       String donor,
       String nodeName,
       boolean resolver,
       boolean kubeconfig,
       List<DnsClient> dnsClients,
-      Optional<String> lookUp)
+      Optional<String> lookUp,
+      NodeTrial trial)
       implements Action {
     public Finish {
       dnsClients = List.copyOf(dnsClients);
     }
 
     public Finish(String donor, String nodeName, boolean resolver, boolean kubeconfig) {
-      this(donor, nodeName, resolver, kubeconfig, List.of(), Optional.empty());
+      this(donor, nodeName, resolver, kubeconfig, List.of(), Optional.empty(), NodeTrial.SKIPPED);
     }
 
     @Override

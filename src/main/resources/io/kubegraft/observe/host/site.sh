@@ -161,6 +161,10 @@ site() (
   PATH=$1:$PATH
   found=$(registries "$2")
   printf '%s\n' "$found" | grep '^registry .'
+  # Of these a new host has none by the same path, as it has of the bundle of CAs and of the kubelet's keys.
+  printf '%s\n' "$found" | sed -n 's/^file //p' | while IFS= read -r f; do
+    case $f in /run/* | /var/run/* | /etc/ssl/etcd/*) printf "stays %s|a registry's file in a folder that is not copied\n" "$f" ;; esac
+  done
   dns_clients | sed 's/^/dns-client /'
   cas=$(added_cas | while IFS= read -r f; do
     if has_private_key "$f"; then printf 'stays %s|a private key\n' "$f"; else printf 'ca %s\n' "$f"; fi

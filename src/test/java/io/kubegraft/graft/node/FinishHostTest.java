@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.plan.step.Action.Finish;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +34,7 @@ class FinishHostTest {
   @TempDir private Path root;
   private RootedHost donor;
   private RootedHost newcomer;
+  private EarlyTrial trial = new EarlyTrial(TrialGate.SKIPPED, () -> true);
 
   @BeforeEach
   void twoHosts() {
@@ -63,6 +68,23 @@ class FinishHostTest {
   }
 
   @Test
+  void whereDnsStaysAwayThoughTheNodesPodsRunItsTrialTellsWhy() {
+    newcomer.tool(
+        "bash", "echo x >>/run/tries; echo 'bash: connect: Connection refused' >&2; exit 1\n");
+    trial =
+        new EarlyTrial(
+            (_, _) -> {
+              throw new StepException(Code.TRIAL, "8472/udp is closed", Next.apply());
+            },
+            () -> newcomer.text("/run/tries").lines().count() > 1);
+
+    assertThatThrownBy(() -> carryOut(new Finish("k8s-node4", "k8s-node6", true, false)))
+        .hasMessage("8472/udp is closed");
+    assertThat(newcomer.text("/run/tries").lines()).hasSize(5);
+    assertThat(newcomer.text("/etc/resolv.conf")).isEqualTo("nameserver 10.200.71.1\n");
+  }
+
+  @Test
   void whatWasThereIsKeptBesideIt() throws IOException {
     carryOut(new Finish("k8s-node4", "k8s-node6", true, false));
 
@@ -78,14 +100,14 @@ class FinishHostTest {
     carryOut(both);
     List<String> before = files("/etc").toList();
 
-    assertThat(new FinishHost(donor, newcomer, both, Optional::empty).check()).isTrue();
+    assertThat(new FinishHost(donor, newcomer, both, Optional::empty, trial).check()).isTrue();
     assertThat(files("/etc")).containsExactlyInAnyOrderElementsOf(before);
   }
 
   @Test
   void aFileThatHasBecomeALinkIsNotWrittenOver() throws IOException {
     Finish resolver = new Finish("k8s-node4", "k8s-node6", true, false);
-    FinishHost work = new FinishHost(donor, newcomer, resolver, Optional::empty);
+    FinishHost work = new FinishHost(donor, newcomer, resolver, Optional::empty, trial);
     assertThat(work.check()).isFalse();
     newcomer.move("/etc/resolv.conf", "/etc/stub.conf");
     Files.createSymbolicLink(newcomer.path("/etc/resolv.conf"), Path.of("stub.conf"));
@@ -109,7 +131,7 @@ class FinishHostTest {
   }
 
   private void carryOut(Finish finish) {
-    FinishHost work = new FinishHost(donor, newcomer, finish, Optional::empty);
+    FinishHost work = new FinishHost(donor, newcomer, finish, Optional::empty, trial);
     assertThat(work.check()).isFalse();
     work.act((_, _, _) -> {});
     work.verify((_, _, _) -> {});

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.plan.step.Action.Finish;
+import io.kubegraft.plan.step.NodeTrial;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -168,8 +170,16 @@ class HostDnsTest {
             resolvConf,
             false,
             List.of(client),
-            Optional.of("kubernetes.default.svc.cluster.local"));
-    FinishHost work = new FinishHost(donor, newcomer, finish, Optional::empty, Duration.ZERO);
+            Optional.of("kubernetes.default.svc.cluster.local"),
+            NodeTrial.SKIPPED);
+    FinishHost work =
+        new FinishHost(
+            donor,
+            newcomer,
+            finish,
+            Optional::empty,
+            new EarlyTrial(TrialGate.SKIPPED, () -> true),
+            Duration.ZERO);
     assertThat(work.check()).isFalse();
     work.act((_, _, _) -> {});
     work.verify((_, _, _) -> {});

@@ -181,7 +181,11 @@ class SiteFilesTest {
   @Test
   void aRegistrysKeyArrivesWhereverItLiesButNotTheBundleNorTheClustersOwnFiles() {
     List<String> own =
-        List.of(BUNDLE, "/etc/kubernetes/ssl/ca.crt", "/var/lib/kubelet/pki/kubelet.key");
+        List.of(
+            BUNDLE,
+            "/etc/kubernetes/ssl/ca.crt",
+            "/var/lib/kubelet/pki/kubelet.key",
+            "/run/keys/r.pem");
     own.forEach(path -> donor.file(path, "its own"));
     donor.file("/etc/kubernetes/registry.key", KEY);
     donor.file(
@@ -196,7 +200,7 @@ class SiteFilesTest {
     assertThat(paths(plan))
         .contains("/etc/kubernetes/registry.key")
         .doesNotContainAnyElementsOf(own);
-    assertThat(notes(plan)).doesNotContain("registry.key");
+    assertThat(notes(plan)).doesNotContain("registry.key").contains("/run/keys/r.pem");
   }
 
   @Test
