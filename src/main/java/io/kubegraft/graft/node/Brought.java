@@ -95,16 +95,16 @@ final class Brought {
 
   /// Has the host's programs read the files that were written.
   void reload() {
-    reload(TrustedCas::update);
+    reload(changed -> "remember_written\n" + TrustedCas.update(changed));
   }
 
-  private void reload(Function<List<String>, String> updateCas) {
+  private void reload(Function<List<String>, String> first) {
     List<String> changed = changed();
     if (!changed.isEmpty()) {
       host.must(
           "# load the changed files\n"
               + FUNCTIONS
-              + updateCas.apply(changed)
+              + first.apply(changed)
               + reloads(changed)
               + "rm \"$record/changed\"\n",
           LIMIT);
@@ -120,7 +120,7 @@ final class Brought {
             .collect(Collectors.joining());
   }
 
-  /// Gives the host its own files and lines of /etc/hosts back. What Kubespray wrote for the
+  /// Gives the host its own files and lines of /etc/hosts back, unless somebody has changed such a file since. What Kubespray wrote for the
   /// cluster's DNS, the pod network and the renewal of certificates goes, too, also from a host
   /// that has no record. The record stays until the host is clean: it tells a second try which
   /// files are the host's own.

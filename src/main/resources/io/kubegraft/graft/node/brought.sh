@@ -2,6 +2,7 @@
 # The record of what a node was given, by which it is taken away again. Each entry is made before the change, and once.
 #   new       paths that were not there
 #   saved     files and links that were there; their copies are in copies/
+#   written/  for each of these, a checksum of what kubegraft left there
 #   folders   `OWNER MODE PATH` of folders that were there
 #   hosts     lines of /etc/hosts, `+LINE` added and `-LINE` removed, in this order; hosts.old is the file as it was
 #   changed   paths whose programs have not yet been told of the change
@@ -18,6 +19,7 @@ was_saved() { grep -qxF -e "$1" "$record/saved"; }
 # remember PATH
 remember() {
   changed "$1"
+  [ ! -f "$record/written$1" ] || rm "$record/written$1"
   if grep -qxF -e "$1" "$record/new" "$record/saved"; then return; fi
   if [ -L "$1" ] || [ -f "$1" ]; then
     mkdir -p "$record/copies${1%/*}"
@@ -34,6 +36,20 @@ remember() {
       path=${path%/*}
     done
   fi
+}
+
+checksum() { if [ -L "$1" ]; then readlink "$1"; else cksum <"$1"; fi; }
+
+# After the changed files are written.
+remember_written() {
+  grep -xF -f "$record/changed" "$record/saved" | while IFS= read -r f; do
+    [ -L "$f" ] || [ -f "$f" ] || continue
+    mkdir -p "$record/written${f%/*}"
+    checksum "$f" >"$record/written$f"
+  done
+}
+changed_by_others() {
+  [ -s "$record/written$1" ] && { [ -L "$1" ] || [ -f "$1" ]; } && [ "$(checksum "$1")" != "$(cat "$record/written$1")" ]
 }
 
 # remember_hosts CHANGE...
@@ -63,6 +79,8 @@ restore_files() {
   while IFS= read -r f; do
     # Another program has taken the file over since.
     if [ "$f" = /etc/resolv.conf ] && [ -L "$f" ]; then continue; fi
+    # The saved copy may be years older than what somebody has put there since.
+    if changed_by_others "$f"; then continue; fi
     # The cleaning that deletes the record was cut off.
     [ -f "$record/copies$f" ] || [ -L "$record/copies$f" ] || continue
     changed "$f"
