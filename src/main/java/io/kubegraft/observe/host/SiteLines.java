@@ -16,6 +16,9 @@ final class SiteLines {
   private static final Pattern AUTHORITY =
       Pattern.compile("(?:[A-Za-z0-9][A-Za-z0-9._-]*|\\[[0-9A-Fa-f:]+\\])(?::\\d+)?");
 
+  /// Kubespray adds it on every node, but whoever asks etcd names this CA by its path.
+  private static final Pattern ETCDS_CA = Pattern.compile("/etcd-ca\\.(?:crt|pem)$");
+
   private final List<String> lines;
 
   SiteLines(List<String> lines) {
@@ -38,7 +41,7 @@ final class SiteLines {
     Set<String> clients = values(own, "dns-client").collect(Collectors.toSet());
     return new Site(
         values(own, "site").collect(Collectors.toSet()),
-        values(own, "trusted").collect(Collectors.toSet()),
+        values(own, "trusted").filter(ETCDS_CA.asPredicate().negate()).collect(Collectors.toSet()),
         values(own, "registry").filter(AUTHORITY.asMatchPredicate()).collect(Collectors.toSet()),
         Stream.of(DnsClient.values())
             .filter(client -> clients.contains(client.program()))
