@@ -23,6 +23,7 @@ import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.KubeletStart;
 import io.kubegraft.plan.node.NetworkSetup;
 import io.kubegraft.plan.node.NodeSteps;
+import io.kubegraft.plan.node.SiteCas;
 import io.kubegraft.plan.node.Versions;
 import io.kubegraft.plan.role.Collisions;
 import io.kubegraft.plan.role.DonorModels;
@@ -206,6 +207,8 @@ final class Admission {
     }
     Graft.AsNode as = new Graft.AsNode(donor, model, more);
     outIf(steps(host, facts, as).troubleWithFiles());
+    HostFacts donors = state.facts(donor.name()).orElseThrow();
+    outIf(SiteCas.trouble(host.name(), facts.packages(), donors.packages(), model));
     steps(host, facts, as)
         .networkNeedsEtcdCertificates(scope.accepted().daemonSets())
         .ifPresent(daemonSet -> {

@@ -2,6 +2,7 @@ package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.inventory.HostSetup;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Kernel;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// Where a newcomer's system stays behind its donor's or behind the inventory, though it is fit.
 /// What is the same for many hosts is said once.
@@ -64,8 +66,20 @@ public final class HostNotes {
     }
     if (graft.node().isPresent()) {
       texts.addAll(ofNode(facts, setup, expectations));
+      calledAfterDonor(graft.node().get().model()).ifPresent(texts::add);
     }
     return texts;
+  }
+
+  /// A registry may give each host a certificate and key of its own. Without them nothing is pulled, so they are copied.
+  private static Optional<String> calledAfterDonor(NodeModel donor) {
+    Pattern name = Pattern.compile("(?<![A-Za-z0-9])(?:%s|%s)(?![A-Za-z0-9])[^/]*\\.(?:crt|cert|pem|key)$".formatted(Pattern.quote(donor.host()), Pattern.quote(donor.node())));
+    List<String> files = donor.site().paths().stream().filter(name.asPredicate()).sorted().toList();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "these certificates or keys are copied as they are, but are called after %s: %s. If each host has its own, replace them afterwards"
+                .formatted(donor.host(), Many.names(files)));
   }
 
   private static List<String> ofNode(HostFacts facts, HostSetup setup, Expectations expectations) {
