@@ -142,7 +142,7 @@ public final class PresentFiles {
                   named(there.kind()),
                   named(file.kind()),
                   file.link().map(target -> " to " + target).orElse("")),
-          Next.on(host, "mv %1$s %1$s.$(date +%%F-%%H%%M%%S)".formatted(file.path()))
+          Next.on(host, "mv %1$s %1$s.$(date +%%F-%%H%%M%%S)".formatted(Shell.word(file.path())))
               .as("if it is not needed")
               .thenApply());
     }

@@ -198,7 +198,7 @@ public final class NodeFiles implements Work {
                     program.path(),
                     present.inWords(program.path()),
                     program.size()),
-            Next.on(newcomer.name(), "df -h " + program.path()).thenApply());
+            Next.on(newcomer.name(), "df -h " + Shell.word(program.path())).thenApply());
       }
     }
     routes.has(goods(), newcomer);
@@ -218,7 +218,7 @@ public final class NodeFiles implements Work {
             Code.COPY_FAILED,
             "%s: %s does not have the content that was just written"
                 .formatted(newcomer.name(), text.getKey()),
-            Next.on(newcomer.name(), "ls -l " + text.getKey()).thenApply());
+            Next.on(newcomer.name(), "ls -l " + Shell.word(text.getKey())).thenApply());
       }
     }
   }
@@ -261,7 +261,7 @@ public final class NodeFiles implements Work {
             Code.COPY_FAILED,
             "%s: %s has %d bytes, but only %d could be read"
                 .formatted(donor.name(), path, file.size(), bytes.length),
-            Next.on(donor.name(), "ls -l " + path).thenApply());
+            Next.on(donor.name(), "ls -l " + Shell.word(path)).thenApply());
       }
       Optional<String> read =
           Texts.decode(bytes).map(text -> MachineFlags.without(text, action.labels().keySet()));

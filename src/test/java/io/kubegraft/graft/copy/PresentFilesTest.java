@@ -65,6 +65,16 @@ class PresentFilesTest {
   }
 
   @Test
+  void aNameWithBlanksIsOneWordInTheAdvice() throws IOException {
+    Path file = Files.writeString(folder.resolve("Root CA.crt"), "x");
+
+    assertThatThrownBy(() -> present("Root CA.crt").requireNoObstacle(link("Root CA.crt")))
+        .isInstanceOfSatisfying(
+            StepException.class,
+            e -> assertThat(e.next().toString()).contains("mv '%1$s' '%1$s'.".formatted(file)));
+  }
+
+  @Test
   void aFolderInAFilesPlaceAndAFileInAFoldersAreInTheWay() throws IOException {
     Files.createDirectory(folder.resolve("folder"));
     Files.writeString(folder.resolve("file"), "x");
