@@ -28,20 +28,29 @@ class SiteCasTest {
 
   @Test
   void aCertificateThatIsCalledAfterTheDonorIsNamed() {
-    Set<String> files = Set.of(CA, "/etc/reg/k8s-node4-client.pem", "/etc/reg/k8s-node40.pem", "/etc/certs.d/k8s-node4:5000/ca.crt");
+    Set<String> files =
+        Set.of(
+            CA,
+            "/etc/reg/k8s-node4-client.pem",
+            "/etc/reg/k8s-node40.pem",
+            "/etc/certs.d/k8s-node4:5000/ca.crt");
 
     assertThat(plan(files, PACKAGE, true).notes())
-        .anyMatch(note -> note.text().contains("called after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
+        .anyMatch(note ->
+            note.text().contains("called after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
   }
 
   private static Plan plan(Set<String> trusted, Set<String> packages, boolean repository) {
     Clusters cluster =
         new Clusters()
             .seen("k8s-node4", 14, it -> it.packages = PACKAGE)
-            .seen("k8s-node6", 16, it -> {
-              it.packages = packages;
-              it.repository = repository;
-            });
+            .seen(
+                "k8s-node6",
+                16,
+                it -> {
+                  it.packages = packages;
+                  it.repository = repository;
+                });
     cluster.models.computeIfPresent(
         "k8s-node4",
         (_, model) -> model.at(new Site(trusted, trusted, Set.of(), Set.of(), Map.of())));

@@ -120,10 +120,10 @@ final class Brought {
             .collect(Collectors.joining());
   }
 
-  /// Gives the host its own files and lines of /etc/hosts back, unless somebody has changed such a file since. What Kubespray wrote for the
-  /// cluster's DNS, the pod network and the renewal of certificates goes, too, also from a host
-  /// that has no record. The record stays until the host is clean: it tells a second try which
-  /// files are the host's own.
+  /// Gives the host its own files and lines of /etc/hosts back, unless somebody has changed such a
+  /// file since. What Kubespray wrote for the cluster's DNS, the pod network and the renewal of
+  /// certificates goes, too, also from a host that has no record. The record stays until the host
+  /// is clean: it tells a second try which files are the host's own.
   void takeAway() {
     host.must(
         "# remove the site's files\n"

@@ -71,9 +71,13 @@ public final class HostNotes {
     return texts;
   }
 
-  /// A registry may give each host a certificate and key of its own. Without them nothing is pulled, so they are copied.
+  /// A registry may give each host a certificate and key of its own. Without them nothing is
+  /// pulled, so they are copied.
   private static Optional<String> calledAfterDonor(NodeModel donor) {
-    Pattern name = Pattern.compile("(?<![A-Za-z0-9])(?:%s|%s)(?![A-Za-z0-9])[^/]*\\.(?:crt|cert|pem|key)$".formatted(Pattern.quote(donor.host()), Pattern.quote(donor.node())));
+    Pattern name =
+        Pattern.compile(
+            "(?<![A-Za-z0-9])(?:%s|%s)(?![A-Za-z0-9])[^/]*\\.(?:crt|cert|pem|key)$"
+                .formatted(Pattern.quote(donor.host()), Pattern.quote(donor.node())));
     List<String> files = donor.site().paths().stream().filter(name.asPredicate()).sorted().toList();
     return files.isEmpty()
         ? Optional.empty()

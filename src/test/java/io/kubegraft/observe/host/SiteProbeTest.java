@@ -7,6 +7,7 @@ import io.kubegraft.cluster.Site;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,13 +47,13 @@ class SiteProbeTest {
     donor.file(name, "InitiatorName=iqn.2004-10.com.ubuntu:01:5c3e2a9d7b1f\n");
     donor.file("/etc/iscsi/iscsid.conf", "node.startup = automatic\n");
 
-    var extras = site("/etc/iscsi", name).extras();
+    Site.Extra folder = extra("/etc/iscsi");
 
-    assertThat(extras.get("/etc/iscsi").stays()).containsOnlyKeys(name);
-    assertThat(extras.get("/etc/iscsi").files())
+    assertThat(folder.stays()).containsOnlyKeys(name);
+    assertThat(folder.files())
         .extracting(ModelFile::path)
         .containsExactly("/etc/iscsi", "/etc/iscsi/iscsid.conf");
-    assertThat(extras.get(name).trouble()).contains("belongs to this host alone");
+    assertThat(extra(name).trouble()).contains("belongs to this host alone");
   }
 
   @Test
@@ -62,7 +63,7 @@ class SiteProbeTest {
     donor.file("/etc/agent/k8s-node40.crt", "-----BEGIN CERTIFICATE-----\n");
     donor.file("/etc/agent/repository.key", "-----BEGIN PGP PUBLIC KEY BLOCK-----\n");
 
-    assertThat(site("/etc/agent").extras().get("/etc/agent").stays())
+    assertThat(extra("/etc/agent").stays())
         .containsOnlyKeys("/etc/agent/tls.key", "/etc/agent/k8s-node4.crt");
   }
 
@@ -74,6 +75,10 @@ class SiteProbeTest {
     donor.file("/etc/ssl/certs/ca-certificates.crt", pem);
 
     assertThat(site().trusted()).containsExactly("/usr/local/share/ca-certificates/corp.crt");
+  }
+
+  private Site.Extra extra(String path) {
+    return Objects.requireNonNull(site(path).extras().get(path));
   }
 
   private Site site(String... extras) {
