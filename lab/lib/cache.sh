@@ -55,7 +55,7 @@ artefact_names() {
     PARTS+=("$group-$(hash_of "$make/programs.sh" "$LAB_DIR/programs/$group")")
   done
   BASE=$(base_name)
-  IMAGES=images-$ERA-$(key_of "${PARTS[@]}" "$(hash_of "$make/images.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX")
+  IMAGES=images-$ERA-$(key_of "${PARTS[@]}" "$(hash_of "$make/images.sh" "$lib/image.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX")
   PLAIN_BASE=$BASE PLAIN_IMAGES=$IMAGES
   trees=("$files/kubeadm" "$lib/packages.sh")
   [ "$MAKER" != kubeadm-keepalived ] || trees+=("$lib/makers/kubeadm.sh" "$files/keepalived")
