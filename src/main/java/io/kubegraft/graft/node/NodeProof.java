@@ -225,7 +225,20 @@ public final class NodeProof implements Work {
         .findFirst()
         .<Lack>map(Lack.OfPod::new)
         .or(() ->
-            node.taints().stream().filter(this::isStrange).findFirst().map(Lack.OfTaint::new));
+            node.taints().stream()
+                .filter(this::isStrange)
+                .filter(taint -> !waitsForOurs(taint, node))
+                .findFirst()
+                .map(Lack.OfTaint::new));
+  }
+
+  /// Whether a DaemonSet that could remove a taint is kept away by ours. Then ours goes first.
+  private boolean waitsForOurs(String taint, Node node) {
+    return Grafting.isUnfinished(node)
+        && api.daemonSets().stream()
+            .anyMatch(set ->
+                set.wants(node.labels(), List.of(taint))
+                    && !set.wants(node.labels(), List.of(Grafting.TAINT)));
   }
 
   /// Neither the inventory nor the donor has it: a cloud provider or a storage driver has not

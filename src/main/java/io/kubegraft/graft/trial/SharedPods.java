@@ -141,13 +141,11 @@ final class SharedPods {
     }
 
     private Started start(Party party, String image, Progress progress) {
-      api.trialPods()
-          .create(name, party.node(), image)
+      // A drain may have evicted a webhook's pod a moment ago.
+      new Waiting(starting.dividedBy(3), PAUSE.multipliedBy(6), progress)
+          .inVain(() -> create(party, image), Next.apply())
           .ifPresent(why -> {
-            throw new StepException(
-                Code.TRIAL_REFUSED,
-                "the cluster refuses the trial's pod in kube-system: " + why,
-                Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
+            throw refusal(why);
           });
       Optional<String> failure =
           new Waiting(starting, pause(), progress)
@@ -162,6 +160,22 @@ final class SharedPods {
           state.uid(),
           state.address(),
           image);
+    }
+
+    /// @return a refusal that may pass
+    private Optional<String> create(Party party, String image) {
+      Optional<String> why = api.trialPods().create(name, party.node(), image);
+      if (why.isPresent() && !why.get().contains("failed calling webhook")) {
+        throw refusal(why.get());
+      }
+      return why;
+    }
+
+    private static StepException refusal(String why) {
+      return new StepException(
+          Code.TRIAL_REFUSED,
+          "the cluster refuses the trial's pod in kube-system: " + why,
+          Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
     }
 
     /// With AlwaysPullImages and no registry the container never runs. Its sandbox does, and has

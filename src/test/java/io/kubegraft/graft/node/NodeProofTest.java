@@ -85,6 +85,23 @@ class NodeProofTest extends AgainstFakeApi {
     assertThat(proof(List.of()).act(this::tell)).isEqualTo("Ready");
   }
 
+  @Test
+  void ourTaintDoesNotKeepAwayTheDaemonSetThatRemovesAnother() {
+    running();
+    fake.put(
+        "/apis/apps/v1/namespaces/kube-system/daemonsets/agent",
+        """
+        {"kind": "DaemonSet", "apiVersion": "apps/v1",
+         "metadata": {"name": "agent", "namespace": "kube-system"}, "status": {},
+         "spec": {"template": {"spec": {"containers": [],
+                  "tolerations": [{"key": "agent-not-ready", "operator": "Exists"}]}}}}
+        """);
+    tainted(Grafting.KEY, "agent-not-ready");
+
+    assertThat(failure()).hasMessageContaining("kube-system/agent");
+    assertThat(api.nodes().named("node6").orElseThrow().taints()).doesNotContain(Grafting.TAINT);
+  }
+
   private static void tainted(String... keys) {
     ObjectNode node = fake.get("/api/v1/nodes/node6").deepCopy();
     ArrayNode taints = node.withObject("/spec").putArray("taints");

@@ -3,6 +3,7 @@ package io.kubegraft.graft.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.trial.Attempt;
 import io.kubegraft.plan.trial.Verdict;
 import io.kubegraft.plan.trial.Verdict.Finding;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +30,7 @@ class SharedPodsTest extends AgainstFakeApi {
                 .formatted(reason));
       }
     });
-    SharedPods pods = new SharedPods(api, Duration.ofSeconds(10), _ -> "pause");
+    SharedPods pods = new SharedPods(api, Duration.ofMinutes(1), _ -> "pause");
     try (Probes.Pod pod = pods.start(ModelProbes.party(node), Optional.empty(), (_, _, _) -> {})) {
       return pod.start();
     }
@@ -43,6 +45,16 @@ class SharedPodsTest extends AgainstFakeApi {
   @ValueSource(strings = {"OutOfpods", "Evicted"})
   void aSiblingThatIsFullExcusesNoPodThatDoesNotStart(String reason) {
     assertThat(faults(reason)).extracting(Finding::node).containsExactly("node6");
+  }
+
+  @Test
+  void aWebhookThatIsAwayForAMomentIsWaitedFor() {
+    AtomicInteger tries = new AtomicInteger();
+    fake.refusing(call ->
+        Optional.of(new FakeApi.Refusal(500, 0, "failed calling webhook"))
+            .filter(_ -> call.matches("POST .*/pods") && tries.incrementAndGet() <= 2));
+
+    assertThat(ended("node6", "StartError").failure().orElseThrow()).contains("StartError");
   }
 
   @Test
