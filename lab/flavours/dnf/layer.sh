@@ -24,4 +24,4 @@ mkdir -p /etc/yum.repos.d /etc/dnf/vars
 printf '[site]\nname=site\nbaseurl=file:///srv/rpms\ngpgcheck=0\n' >/etc/yum.repos.d/site.repo
 echo 9 >/etc/dnf/vars/releasever
 rm -f /etc/os-release /etc/debian_version /usr/bin/apt* /usr/bin/dpkg*
-printf 'NAME="Lab Linux"\nPRETTY_NAME="Lab Linux 9"\nID=lab\nID_LIKE="rhel centos fedora"\nVERSION_ID=9\n' >/etc/os-release
+printf 'NAME="Rocky Linux"\nPRETTY_NAME="Rocky Linux 9 (a stand-in)"\nID=rocky\nID_LIKE="rhel centos fedora"\nVERSION_ID=9\n' >/etc/os-release

@@ -68,17 +68,13 @@ class FlavoursIT {
   }
 
   @Test
-  void hostsWithNetworkManagerAndFirewalldOrWithDnfBecomeWorkers(Lab lab) {
+  void aHostWithNetworkManagerAndFirewalldBecomesAWorker(Lab lab) {
     lab.blank();
     lab.flavour("k8s-node2", "network-manager");
-    lab.flavour("k8s-node3", "dnf");
     assertThat(lab.must("k8s-node2", "nft list tables")).contains("firewalld");
-    assertThat(lab.sh("k8s-node3", "command -v iptables").exit()).isNotEqualTo(0);
 
-    String said = graft(lab, "k8s-node2", "k8s-node3");
+    assertThat(graft(lab, "k8s-node2")).contains("firewalld");
 
-    assertThat(said).contains("firewalld", "install iptables");
-    lab.must("k8s-node3", "rpm -q iptables && iptables -S");
     // After a boot the firewall is still off, and NetworkManager still has the host's link.
     lab.off("k8s-node2");
     lab.on("k8s-node2");
@@ -93,6 +89,30 @@ class FlavoursIT {
             lab.sh(Lab.CONTROL_PLANE, "kubectl get --raw /api/v1/nodes/k8s-node2/proxy/healthz")
                 .out()
                 .equals("ok"));
+  }
+
+  @Test
+  void aHostOfRedHatsFamilyGetsItsToolsByDnf(Lab lab) {
+    lab.blank();
+    lab.flavour("k8s-node3", "dnf");
+    assertThat(lab.sh("k8s-node3", "command -v iptables").exit()).isNotEqualTo(0);
+    try {
+      // Its donor must be of that family, too.
+      lab.must(
+          "k8s-node5",
+          "cat > /etc/os-release <<'END'\n%sEND\nsystemctl restart kubelet"
+              .formatted(lab.must("k8s-node3", "cat /etc/os-release")));
+      Lab.until(
+          "the donor's Node names the new system",
+          Duration.ofMinutes(1),
+          () -> lab.kubectl("get", "node", "k8s-node5", "-o", "wide").contains("Rocky Linux"));
+
+      assertThat(graft(lab, "k8s-node3")).contains("install iptables");
+
+      lab.must("k8s-node3", "rpm -q iptables && iptables -S");
+    } finally {
+      lab.anew();
+    }
   }
 
   @Test
