@@ -78,7 +78,7 @@ public final class HostCleaning implements Work {
     String left = host.must("# remove what Kubernetes left\n" + ROOT + CLEAN, LIMIT).strip();
     return "removed; the container runtime, its images and the programs stay"
         + withoutPlugin.map(why -> "; removed without the plugin, because " + why).orElse("")
-        + (left.isEmpty() ? "" : "; " + left);
+        + (left.isEmpty() ? "" : "; " + left.replace("\n", "; "));
   }
 
   /// What is on the host, if it is of this cluster.

@@ -55,6 +55,16 @@ if [ "$root" != "$kubelet" ]; then
   done
   rmdir "$root" 2>/dev/null
 fi
+# These are people's own. kubeadm tells its users to copy admin.conf to their home.
+ca=$(sed -n 's/^ *certificate-authority-data: *//p' /etc/kubernetes/kubelet.conf 2>/dev/null | head -n 1)
+{ echo /root/; cut -d: -f6 /etc/passwd; } 2>/dev/null | sed 's,/$,,' | sort -u | while read -r home; do
+  f=$home/.kube/config
+  # A home may be on a file server that does not answer.
+  if [ -n "$ca" ] && timeout 5 grep -qsF -e "$ca" "$f"; then echo "$f stays, and is a kubeconfig of the cluster"; fi
+done
+for f in /var/backups/etcd-*/snapshot.db; do
+  [ ! -f "$f" ] || { echo "Kubespray's backups /var/backups/etcd-* stay, and can contain every Secret"; break; }
+done
 # Last: as long as they are there the host isn't clean.
 for folder in /var/lib/kubegraft /var/lib/cni /etc/cni/net.d /var/lib/kubelet /etc/kubernetes; do
   [ ! -d "$folder" ] || find "$(readlink -f "$folder")" -mindepth 1 -depth -delete || exit 1

@@ -8,6 +8,8 @@ if [ -n "$ca" ] && grep -qF "$ca" /root/.kube/config 2>/dev/null &&
   [ "$(grep -c '^[- ]*server:' /root/.kube/config)" = 1 ]; then rm -f /root/.kube/config; fi
 failed=0
 [ -e /etc/etcd.env ] || [ -e /etc/etcd-events.env ] || rm -rf /etc/ssl/etcd || failed=1
+# Where Calico or Cilium keep their data in etcd, Kubespray makes hard links to that certificate and its key.
+rm -rf /etc/calico/certs /etc/cilium/certs || failed=1
 rm -rf "${kubelet:?}/pki" "${root:?}/pki" || failed=1
 [ ! -f /etc/kubernetes/kubelet.conf ] || sed -i '/client-key-data:/d; /token:/d' /etc/kubernetes/kubelet.conf || failed=1
 if [ -d /etc/kubernetes/ ]; then

@@ -26,6 +26,8 @@ class HostCleaningTest {
           "/etc/kubernetes/super-admin.conf",
           "/etc/kubernetes/tmp/kubeadm-backup-etcd/member/snap/db",
           "/etc/ssl/etcd/ssl/node-a-key.pem",
+          "/etc/calico/certs/key.pem",
+          "/etc/cilium/certs/key.pem",
           "/etc/cni/net.d/calico-kubeconfig",
           "/var/lib/kubelet/pki/kubelet-client-current.pem");
 
@@ -66,7 +68,23 @@ class HostCleaningTest {
     assertThat(host.has("/var/lib/kubegraft")).isFalse();
   }
 
-  /// The runtime lists the proxy first where it is the younger pod.
+  @Test
+  void copiesThatPeopleAndKubesprayHaveMadeStayAndAreNamed() {
+    host.file(
+        "/etc/passwd",
+        "anna:x:1000:1000::%s:/bin/sh\nben:x:1001:1001::%s:/bin/sh\n"
+            .formatted(host.path("/var/home/anna"), host.path("/var/home/ben")));
+    host.file("/var/home/anna/.kube/config", host.text(KUBELET_CONF));
+    host.file("/var/home/ben/.kube/config", "    certificate-authority-data: b3RoZXI=\n");
+    host.file("/var/backups/etcd-2026-11-27_00:03:08/snapshot.db", "secret");
+
+    assertThat(work().act((_, _, _) -> {}))
+        .contains("; /var/home/anna/.kube/config stays", "; Kubespray's backups /var/backups/etcd-*")
+        .doesNotContain("/ben/");
+
+    assertThat(host.has("/var/home/anna/.kube/config")).isTrue();
+  }
+
   @Test
   void kernelSettingsThatWereSavedForTheNodeGo() {
     host.file("/etc/sysctl.conf", "vm.swappiness=1\nnet.ipv4.ip_forward=1\n");
@@ -79,6 +97,7 @@ class HostCleaningTest {
     assertThat(host.text("/etc/sysctl.conf")).isEqualTo("vm.swappiness=1\n");
   }
 
+  /// The runtime lists the proxy first where it is the younger pod.
   @Test
   void aPodWithItsOwnNetworkGoesWhileTheLocalProxyAndThePluginsTokenAreThere() {
     LeavingHost.pluginWorksIf(
