@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// What may depend on hosts that are to leave, beside their pods.
 ///
-/// @param volumes the PersistentVolumes that are not the same on every node
+/// @param volumes the PersistentVolumes that lie on a node or on a server, or that only some nodes can use
 /// @param settings of workloads; only those in which a name or an address of such a host stands
 public record Dependents(List<Volume> volumes, List<Setting> settings) {
   public static final Dependents NONE = new Dependents(List.of(), List.of());
@@ -20,8 +20,13 @@ public record Dependents(List<Volume> volumes, List<Setting> settings) {
   /// @param claim `namespace/name` of the PersistentVolumeClaim that has it, or had it last
   /// @param path its folder or device on the node, if it is of type `local` or `hostPath`
   /// @param affinity which nodes can use it; empty if all can
+  /// @param server from which nodes mount it, as with NFS or iSCSI
   public record Volume(
-      String name, Optional<String> claim, Optional<String> path, List<DaemonSet.Term> affinity) {
+      String name,
+      Optional<String> claim,
+      Optional<String> path,
+      List<DaemonSet.Term> affinity,
+      Optional<String> server) {
     public Volume {
       affinity = List.copyOf(affinity);
     }
@@ -30,6 +35,7 @@ public record Dependents(List<Volume> volumes, List<Setting> settings) {
       return name
           + claim.map(it -> " (claim " + it).orElse(" (no claim")
           + path.map(it -> ", " + it).orElse("")
+          + server.map(it -> ", served by " + it).orElse("")
           + ")";
     }
   }

@@ -153,6 +153,7 @@ class StillNeededTest extends AgainstFakeApi {
         "'containers':[{'env':[{'name':'A','valueFrom':{'configMapKeyRef':{'name':'map','key':'api'}}}]}]",
         "'volumes':[{'configMap':{'name':'map'}}]",
         "'volumes':[{'projected':{'sources':[{'configMap':{'name':'map','items':[{'key':'api'}]}}]}}]",
+        "'volumes':[{'nfs':{'server':'k8s-node1','path':'/srv'}}]",
         "'hostAliases':[{'ip':'10.200.70.11','hostnames':['api']}]"
       })
   void everyWayInWhichAPodIsToldCountsAlsoForAnOperatorInTheHostsNetwork(String pod) {
@@ -221,6 +222,26 @@ class StillNeededTest extends AgainstFakeApi {
 
     volume(CLAIM + "," + only("matchFields", "metadata.name", "k8s-node5"));
     refusal(remove("k8s-node5"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'nfs':{'server':'10.200.70.15','path':'/srv/books'}",
+        "'iscsi':{'targetPortal':'10.200.70.15:3260'}",
+        "'csi':{'volumeAttributes':{'server':'k8s-node5.example.org','share':'/srv'}}",
+        "'csi':{'volumeAttributes':{'source':'//k8s-node5/books'}}"
+      })
+  void aVolumeThatTheHostServesToOthersStopsThePlan(String source) {
+    volume(CLAIM + "," + source);
+
+    assertThat(refusal(remove("k8s-node5")))
+        .contains("k8s-node5: shelf (claim default/books, served by ", "goes on running there");
+    runs(remove("k8s-node4"));
+
+    accepted = new Accepted(true, true, true, false);
+    runs(remove("k8s-node5"));
+    assertThat(remove("k8s-node5").notes().toString()).contains("only as long as it runs");
   }
 
   @Test

@@ -31,6 +31,10 @@ public final class DependentsReader {
   private static final List<String> ZONE_LABELS =
       List.of("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone");
 
+  /// The attributes in which the CSI drivers for NFS, SMB and iSCSI name their server.
+  private static final List<String> CSI_SERVERS =
+      List.of("server", "source", "targetPortal", "portal");
+
   private final KubernetesClient client;
 
   /// By namespace and name.
@@ -72,11 +76,12 @@ public final class DependentsReader {
             .map(local -> local.getPath())
             .or(() -> Optional.ofNullable(spec.getHostPath()).map(folder -> folder.getPath()));
     List<DaemonSet.Term> affinity = affinity(found);
+    Optional<String> server = server(spec);
     // Its provisioner can't finish deleting it while its node is dead.
     boolean deleted =
         found.getMetadata().getDeletionTimestamp() != null
             && (found.getStatus() == null || !"Bound".equals(found.getStatus().getPhase()));
-    return deleted || (path.isEmpty() && affinity.isEmpty())
+    return deleted || (path.isEmpty() && affinity.isEmpty() && server.isEmpty())
         ? Optional.empty()
         : Optional.of(
             new Volume(
@@ -84,7 +89,20 @@ public final class DependentsReader {
                 Optional.ofNullable(spec.getClaimRef())
                     .map(claim -> claim.getNamespace() + "/" + claim.getName()),
                 path,
-                affinity));
+                affinity,
+                server));
+  }
+
+  private static Optional<String> server(PersistentVolumeSpec spec) {
+    return Optional.ofNullable(spec.getNfs())
+        .map(nfs -> nfs.getServer())
+        .or(() -> Optional.ofNullable(spec.getIscsi()).map(iscsi -> iscsi.getTargetPortal()))
+        .or(() ->
+            Stream.ofNullable(spec.getCsi())
+                .map(csi -> FromApi.orEmpty(csi.getVolumeAttributes()))
+                .flatMap(attributes ->
+                    CSI_SERVERS.stream().flatMap(key -> Stream.ofNullable(attributes.get(key))))
+                .findFirst());
   }
 
   private static List<DaemonSet.Term> affinity(PersistentVolume found) {
@@ -128,6 +146,10 @@ public final class DependentsReader {
                     alias.getIp()
                         + " "
                         + String.join(" ", FromApi.orEmpty(alias.getHostnames())))));
+    FromApi.orEmpty(pod.getVolumes()).stream()
+        .flatMap(volume -> Stream.ofNullable(volume.getNfs()))
+        .forEach(nfs ->
+            all.add(new Setting(workload, Optional.empty(), "nfs.server", nfs.getServer())));
     if (workload.kind().equals("DaemonSet") || Boolean.TRUE.equals(pod.getHostNetwork())) {
       Stream.concat(containers.stream().flatMap(DependentsReader::inVariables), mounted(pod))
           .forEach(used -> values(workload, used, all));

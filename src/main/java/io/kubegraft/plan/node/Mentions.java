@@ -98,6 +98,13 @@ public final class Mentions {
     return found.stream().distinct().toList();
   }
 
+  /// In a text that is known to name a server.
+  Optional<Mention> asServer(String text) {
+    List<Mention> found = new ArrayList<>();
+    search(text.toLowerCase(Locale.ROOT), "server", found);
+    return found.stream().findFirst();
+  }
+
   /// @return the last key
   private String search(String line, String before, List<Mention> found) {
     String key = before;

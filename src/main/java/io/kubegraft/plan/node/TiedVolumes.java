@@ -14,6 +14,8 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.plan.host.Addresses;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,6 +51,7 @@ public final class TiedVolumes {
             .filter(host -> host.isNode())
             .map(
                 host -> Node.toBe(host.nodeName(), Optional.empty(), host.labels(), List.of(), ""));
+    Map<String, List<Volume>> served = served(change, occupancy.dependents().volumes(), leavers);
     for (RemovedHost leaver : change.going()) {
       leaver
           .node()
@@ -58,14 +61,36 @@ public final class TiedVolumes {
             tied.put(node.name(), there);
             lost.put(
                 leaver.host(),
-                there.stream()
-                    .filter(volume ->
-                        volume.path().isPresent()
-                            || successor.filter(it -> matches(volume.affinity(), it)).isEmpty())
+                Stream.concat(
+                        there.stream()
+                            .filter(volume ->
+                                volume.path().isPresent()
+                                    || successor
+                                        .filter(it -> matches(volume.affinity(), it))
+                                        .isEmpty()),
+                        served.getOrDefault(leaver.host(), List.of()).stream())
+                    .distinct()
                     .toList());
           });
     }
     lost.values().removeIf(List::isEmpty);
+  }
+
+  /// By host: those that nodes mount from it.
+  private static Map<String, List<Volume>> served(
+      BeforeAndAfter change, List<Volume> volumes, RemovalRequest leavers) {
+    Mentions mentions = new Mentions(change.going(), change.before());
+    Set<String> takenOver = leavers.takenOver(change.spec());
+    Map<String, List<Volume>> served = new HashMap<>();
+    for (Volume volume : volumes) {
+      volume
+          .server()
+          .flatMap(mentions::asServer)
+          .filter(it -> !takenOver.contains(Addresses.canonical(it.word())))
+          .ifPresent(
+              it -> served.computeIfAbsent(it.host().host(), _ -> new ArrayList<>()).add(volume));
+    }
+    return served;
   }
 
   /// Those that no node that stays can use, and those in a folder of the node that one of its pods
@@ -137,7 +162,10 @@ public final class TiedVolumes {
             look.then(move)
                 .then(
                     Next.applyWith("--accept-volume-loss")
-                        .as("if the cluster can do without them; their data is not deleted"))));
+                        .as(
+                            all().anyMatch(volume -> volume.server().isPresent())
+                                ? "if their server goes on running there, or the cluster can do without them"
+                                : "if the cluster can do without them; their data is not deleted"))));
   }
 
   /// A host that is only cleaned and added again has its volumes afterwards.
@@ -153,7 +181,9 @@ public final class TiedVolumes {
                     + volumes
                 : "these PersistentVolumes stay behind: "
                     + volumes
-                    + ". A pod gets a new, empty volume when you delete its claim and the pod"));
+                    + (all().anyMatch(volume -> volume.server().isPresent())
+                        ? ". Those that the host serves work only as long as it runs"
+                        : ". A pod gets a new, empty volume when you delete its claim and the pod")));
   }
 
   private Stream<Volume> all() {
