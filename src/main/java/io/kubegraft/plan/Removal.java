@@ -19,6 +19,7 @@ import io.kubegraft.plan.etcd.VoterCount;
 import io.kubegraft.plan.node.LeavingNodes;
 import io.kubegraft.plan.node.NamingWorkloads;
 import io.kubegraft.plan.node.RemovalCheck;
+import io.kubegraft.plan.node.RouteReflectors;
 import io.kubegraft.plan.node.TiedVolumes;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.Endpoint;
@@ -119,7 +120,10 @@ public final class Removal {
     NamingWorkloads workloads =
         new NamingWorkloads(beforeAndAfter, occupancy.dependents().settings(), leavers);
     TiedVolumes volumes = new TiedVolumes(beforeAndAfter, occupancy, leavers);
-    endpoint.refusal().filter(_ -> !leavers.accepted().references()).ifPresent(refusals::add);
+    if (!leavers.accepted().references()) {
+      endpoint.refusal().ifPresent(refusals::add);
+      RouteReflectors.refusal(beforeAndAfter).ifPresent(refusals::add);
+    }
     workloads.refusal().ifPresent(refusals::add);
     volumes.refusal().ifPresent(refusals::add);
     if (!refusals.isEmpty()) {

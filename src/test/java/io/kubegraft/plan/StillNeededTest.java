@@ -320,6 +320,19 @@ class StillNeededTest extends AgainstFakeApi {
     runs(remove("k8s-node1"));
   }
 
+  @Test
+  void theLastRouteReflectorStopsThePlan() {
+    spec =
+        new ClusterSpec(
+            spec.hosts(), spec.bastion(), Set.of("k8s-node4", "k8s-node5"), spec.wishes());
+
+    runs(remove("k8s-node5"));
+    assertThat(refusal(remove("k8s-node4", "k8s-node5"))).contains("calico_rr");
+
+    accepted = new Accepted(true, true, false, true);
+    runs(remove("k8s-node4", "k8s-node5"));
+  }
+
   private void kubelet(String server) {
     hosts.put(
         "k8s-node4",
