@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /// What may depend on hosts that are to leave, beside their pods.
 ///
-/// @param volumes the PersistentVolumes that lie on a node or on a server, or that only some nodes can use
+/// @param volumes the PersistentVolumes that lie on a node or on a server, or that only some nodes
+///   can use
 /// @param settings of workloads; only those in which a name or an address of such a host stands
 public record Dependents(List<Volume> volumes, List<Setting> settings) {
   public static final Dependents NONE = new Dependents(List.of(), List.of());

@@ -148,8 +148,8 @@ public final class DependentsReader {
                         + String.join(" ", FromApi.orEmpty(alias.getHostnames())))));
     FromApi.orEmpty(pod.getVolumes()).stream()
         .flatMap(volume -> Stream.ofNullable(volume.getNfs()))
-        .forEach(nfs ->
-            all.add(new Setting(workload, Optional.empty(), "nfs.server", nfs.getServer())));
+        .forEach(
+            nfs -> all.add(new Setting(workload, Optional.empty(), "nfs.server", nfs.getServer())));
     if (workload.kind().equals("DaemonSet") || Boolean.TRUE.equals(pod.getHostNetwork())) {
       Stream.concat(containers.stream().flatMap(DependentsReader::inVariables), mounted(pod))
           .forEach(used -> values(workload, used, all));

@@ -139,7 +139,9 @@ public final class Mentions {
     }
     boolean unmistakable =
         leavers.containsKey(word) && word.chars().anyMatch(c -> c == '.' || Character.isDigit(c));
-    return Addresses.isAddress(word)
+    // A node may have its address for a name.
+    return (Addresses.isAddress(word)
+            && !(word.equals(host.nodeName()) && OF_A_NODE.matcher(key).find()))
         || (!OF_A_NODE.matcher(key).find() && (unmistakable || OF_A_SERVER.matcher(key).find()));
   }
 

@@ -79,7 +79,8 @@ class HostCleaningTest {
     host.file("/var/backups/etcd-2026-11-27_00:03:08/snapshot.db", "secret");
 
     assertThat(work().act((_, _, _) -> {}))
-        .contains("; /var/home/anna/.kube/config stays", "; Kubespray's backups /var/backups/etcd-*")
+        .contains(
+            "; /var/home/anna/.kube/config stays", "; Kubespray's backups /var/backups/etcd-*")
         .doesNotContain("/ben/");
 
     assertThat(host.has("/var/home/anna/.kube/config")).isTrue();

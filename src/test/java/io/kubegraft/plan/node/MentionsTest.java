@@ -23,7 +23,7 @@ class MentionsTest {
             name,
             Optional.empty(),
             Optional.empty(),
-            Set.of(name, "10.0.0.1", Addresses.canonical("fd00::1"), "127.0.0.1"),
+            Set.copyOf(List.of(name, "10.0.0.1", Addresses.canonical("fd00::1"), "127.0.0.1")),
             Set.of());
     Clusters cluster = new Clusters().node("cp1.west.example.org", 77, Map.of(), List.of());
     return new Mentions(List.of(leaver), cluster.state())
@@ -85,6 +85,7 @@ class MentionsTest {
           cp1 | a | export no_proxy=localhost,10.0.0.1
           cp1 | a | x: y # was 10.0.0.1
           cp1 | config.conf | hostnameOverride: cp1~metricsBindAddress: 10.0.0.1:10249
+          10.0.0.1 | config.conf | kind: KubeProxyConfiguration~hostnameOverride: 10.0.0.1
           cp1 | Corefile | hosts {~ 10.0.0.1 cp1 cp1.cluster.local~}
           cp1 | a | {"node": "cp1", "paths": ["/data"]}
           cp1 | a | nodes:~- cp0~- cp1
