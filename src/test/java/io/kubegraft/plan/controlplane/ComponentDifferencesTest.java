@@ -234,13 +234,14 @@ class ComponentDifferencesTest {
             .edited(
                 "kube-apiserver",
                 "    imagePullPolicy:",
-                "    env: [{name: HTTPS_PROXY}, {name: GOGC}]\n    imagePullPolicy:")
+                "    env: [{name: HTTPS_PROXY}, {name: GODEBUG}, {name: GOGC}]\n    imagePullPolicy:")
             .edited(
                 "ClusterConfiguration",
                 "apiServer:\n",
                 "apiServer:\n  extraEnvs: [{name: GOGC}]\n");
 
-    assertThat(changedByUpgrade(control)).endsWith("has them: kube-apiserver env HTTPS_PROXY");
+    // Proxy variables are kept.
+    assertThat(changedByUpgrade(control)).endsWith("has them: kube-apiserver env GODEBUG");
     assertThat(changedByUpgrade(control.patched("kube-apiserver.yaml", "env"))).isEmpty();
   }
 
