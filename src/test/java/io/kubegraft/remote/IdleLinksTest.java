@@ -74,6 +74,6 @@ class IdleLinksTest {
   }
 
   private static String connection(SshFleet fleet, String name) {
-    return fleet.host(name).run("echo $SSH_CONNECTION", SOON).stdout().strip();
+    return fleet.host(name).run("with_login printenv SSH_CONNECTION", SOON).stdout().strip();
   }
 }

@@ -72,7 +72,15 @@ class SiteIT {
     lab.release("1.36", releases);
 
     try (Oracle _ = new Oracle(lab)) {
-      run(lab, "upgrade", "--to=1.36", "--programs=" + releases, "--yes", "-i", GROWN);
+      run(
+          lab,
+          "upgrade",
+          "--to=1.36",
+          "--programs=" + releases,
+          "--delete-emptydir-data",
+          "--yes",
+          "-i",
+          GROWN);
     }
 
     assertThat(
@@ -87,13 +95,13 @@ class SiteIT {
   @Test
   @Order(3)
   void aWorkerLeavesAndItsHostReplacesTheFirstControlPlane(Lab lab) {
-    run(lab, "remove", "k8s-node6", "--yes", "-i", GROWN);
+    run(lab, "remove", "k8s-node6", "--delete-emptydir-data", "--yes", "-i", GROWN);
     assertLeft(lab, "k8s-node6");
     lab.replace("k8s-node6");
     String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
 
     try (Oracle _ = new Oracle(lab)) {
-      run(lab, "replace", "k8s-node1", "k8s-node6", "--yes", "-i", four);
+      run(lab, "replace", "k8s-node1", "k8s-node6", "--delete-emptydir-data", "--yes", "-i", four);
     }
 
     lab.spreadImages();
@@ -106,7 +114,15 @@ class SiteIT {
   @Test
   @Order(4)
   void itShrinksToOneControlPlane(Lab lab) {
-    run(lab, "remove", "k8s-node3", "k8s-node6", "--yes", "-i", inventory(LATER));
+    run(
+        lab,
+        "remove",
+        "k8s-node3",
+        "k8s-node6",
+        "--delete-emptydir-data",
+        "--yes",
+        "-i",
+        inventory(LATER));
 
     assertLeft(lab, "k8s-node3");
     assertLeft(lab, "k8s-node6");
