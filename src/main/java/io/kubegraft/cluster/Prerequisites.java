@@ -7,20 +7,24 @@ import java.util.Optional;
 /// What decides whether the cluster can take new nodes, however fit their hosts are.
 ///
 /// @param refused writes of a run that the API refused in a dry run
+/// @param falseMembers pods that kubeadm would take for members of etcd
 /// @param setups of the hosts that were asked, by inventory name
 /// @param unread why a host that was asked did not tell, by inventory name
 /// @param endpoint empty where nothing was read of it
 public record Prerequisites(
     PodNetwork network,
     List<RefusedWrite> refused,
+    List<String> falseMembers,
     Map<String, NodeSetup> setups,
     Map<String, String> unread,
     Optional<EndpointUse> endpoint) {
   public static final Prerequisites NONE =
-      new Prerequisites(PodNetwork.UNKNOWN, List.of(), Map.of(), Map.of(), Optional.empty());
+      new Prerequisites(
+          PodNetwork.UNKNOWN, List.of(), List.of(), Map.of(), Map.of(), Optional.empty());
 
   public Prerequisites {
     refused = List.copyOf(refused);
+    falseMembers = List.copyOf(falseMembers);
     setups = Map.copyOf(setups);
     unread = Map.copyOf(unread);
   }

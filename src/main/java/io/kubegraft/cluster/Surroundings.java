@@ -13,17 +13,20 @@ import java.util.Optional;
 /// @param acceptsCgroup1 whether ConfigMap kubelet-config says `failCgroupV1: false`
 /// @param kubeletGates its feature gates
 /// @param caEnds the last day of its CA, if that is within a year
+/// @param falseMembers pods that kubeadm would take for members of etcd
 public record Surroundings(
     Optional<Dns> dns,
     List<StoredAlpha> alpha,
     List<String> storageDrivers,
     boolean acceptsCgroup1,
     Map<String, Boolean> kubeletGates,
-    Optional<LocalDate> caEnds) {
+    Optional<LocalDate> caEnds,
+    List<String> falseMembers) {
   public Surroundings {
     alpha = List.copyOf(alpha);
     storageDrivers = List.copyOf(storageDrivers);
     kubeletGates = Map.copyOf(kubeletGates);
+    falseMembers = List.copyOf(falseMembers);
   }
 
   /// @param images of the Deployment and of its pods: more than one during a rollout

@@ -14,6 +14,7 @@ import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.EtcdLane;
 import io.kubegraft.plan.etcd.EtcdPath;
 import io.kubegraft.plan.etcd.EtcdSoundness;
+import io.kubegraft.plan.etcd.FalseMembers;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.ComparisonNote;
@@ -161,6 +162,7 @@ public final class Planner {
     if (grows) {
       refusals.addAll(api.beforeGrowing());
       api.controlPlaneLeft().ifPresent(refusals::add);
+      FalseMembers.refusal(models.prerequisites().falseMembers()).ifPresent(refusals::add);
     }
     if (growsEtcd) {
       refusals.addAll(etcd.beforeMembership());

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ComponentDifferences;
+import io.kubegraft.plan.etcd.FalseMembers;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.node.HoldingBudgets;
 import io.kubegraft.plan.step.CompanionAction;
@@ -125,6 +126,8 @@ public final class Upgrade {
                     .staleEndpoints()
                     .filter(_ -> passes.stream().anyMatch(Pass::controlPlanes)),
                 limits.tooFarBehind(going, target),
+                FalseMembers.refusal(found.surroundings().falseMembers())
+                    .filter(_ -> passes.stream().anyMatch(Pass::controlPlanes)),
                 room(going, drained))
             .flatMap(Optional::stream)
             .collect(Collectors.toCollection(ArrayList::new));

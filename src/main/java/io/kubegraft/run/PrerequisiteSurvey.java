@@ -67,6 +67,9 @@ public final class PrerequisiteSurvey {
                   ? List.of()
                   : new DryRuns(cluster.api())
                       .refused(joining.stream().map(HostSpec::nodeName).findFirst(), servers));
+      Future<List<String>> falseMembers =
+          threads.submit(
+              () -> controlPlanes ? cluster.api().staticPods().falseMembers() : List.of());
       Future<Optional<EndpointUse>> endpoint =
           threads.submit(() ->
               controlPlanes || state.api().servers().size() > 1
@@ -90,6 +93,7 @@ public final class PrerequisiteSurvey {
                   new Prerequisites(
                       Calls.get(network),
                       Calls.get(refused),
+                      Calls.get(falseMembers),
                       hosts.setups,
                       hosts.unread,
                       Calls.get(endpoint))),

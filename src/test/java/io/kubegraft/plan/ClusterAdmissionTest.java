@@ -54,6 +54,7 @@ class ClusterAdmissionTest {
   private final Map<String, NodeSetup> setups = new HashMap<>();
   private final Map<String, String> unread = new HashMap<>();
   private final List<Prerequisites.RefusedWrite> refused = new ArrayList<>();
+  private final List<String> falseMembers = new ArrayList<>();
   private List<PodNetwork.Allocator> allocators = List.of();
   private PodNetwork.Cilium cilium = PodNetwork.Cilium.NONE;
   private PodNetwork.Calico calico = PodNetwork.Calico.NONE;
@@ -199,6 +200,13 @@ class ClusterAdmissionTest {
       })
   void whatNeedsNothingForTheNodeIsNoObstacle(String variables) {
     assertThat(workers(SIX + " " + variables).leftOut()).isEmpty();
+  }
+
+  @Test
+  void aWorkloadThatKubeadmTakesForAMemberStopsNewControlPlanes() {
+    falseMembers.add("shop-etcd-0");
+
+    assertThat(controlPlanes().refusals().getFirst().what()).contains("shop-etcd-0");
   }
 
   @Test
@@ -466,9 +474,14 @@ class ClusterAdmissionTest {
   private Plan plan(ClusterSpec spec) {
     Prerequisites found =
         new Prerequisites(
-            new PodNetwork(allocators, cilium, calico), refused, setups, unread, endpoint);
+            new PodNetwork(allocators, cilium, calico),
+            refused,
+            falseMembers,
+            setups,
+            unread,
+            endpoint);
     Plan plan = Planner.plan(spec, cluster.state(), cluster.models().with(found), scope);
-    assertThat(plan.refusals()).hasSameSizeAs(refused);
+    assertThat(plan.refusals()).hasSize(refused.size() + falseMembers.size());
     return plan;
   }
 

@@ -376,6 +376,14 @@ class UpgradeTest {
   }
 
   @Test
+  void aWorkloadThatKubeadmTakesForAMemberIsNamedIfKubeadmIsToRun() {
+    world.falseMembers.add("shop-etcd-0");
+
+    assertRefused(world.plan("1.36"), "and so also shop-etcd-0");
+    assertThat(world.has("v1.35.4").plan("1.35.4").refusals()).isEmpty();
+  }
+
+  @Test
   void aFullDiskIsToldBefore() {
     world.setup("w-1").freeKib = 100_000;
 

@@ -65,6 +65,7 @@ final class UpgradeWorld {
 
   final List<StoredCompanion> companions = new ArrayList<>();
   final Map<String, Minor> glibc = new HashMap<>();
+  final List<String> falseMembers = new ArrayList<>();
   final List<Surroundings.StoredAlpha> alpha = new ArrayList<>();
   final List<String> drivers = new ArrayList<>();
   Companions wanted = Companions.USUAL;
@@ -278,7 +279,8 @@ final class UpgradeWorld {
                 silent,
                 new Verdicts(damaged, refused, components, unasked, glibc),
                 new ApiUse(deprecated, unread, webhooks),
-                new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds),
+                new Surroundings(
+                    dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds, falseMembers),
                 releases,
                 companions),
             new UpgradeRequest(

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NamesakesIT {
   private static final String FIRST = "k8s-node1";
 
-  /// Their folder of programs has tools that leave a trace when they are run on the host. They lack
-  /// the label `tier: control-plane`: with it `kubeadm join` itself takes one for a member of etcd.
+  /// Their folder of programs has tools that leave a trace when they are run on the host.
   private static final String WORKLOADS =
       """
       set -e
@@ -39,7 +40,7 @@ class NamesakesIT {
         kubectl apply -f - <<END
       apiVersion: v1
       kind: Pod
-      metadata: {name: $name, namespace: kube-system, labels: {component: $name}}
+      metadata: {name: $name, namespace: kube-system, labels: {component: $name, tier: control-plane}}
       spec:
         nodeName: k8s-node1
         tolerations: [{operator: Exists}]
@@ -87,6 +88,13 @@ class NamesakesIT {
       assertThat(workloads.lines()).hasSize(2);
 
       kubegraft.run("endpoint", "k8s-api.lab:6443", "--yes", "-i", three).mustBeOk();
+      // kubeadm itself takes a pod with these labels for a member of etcd.
+      LocalProgram.Ended refused = kubegraft.run("plan", "-i", three);
+      assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+      Matcher unlabel =
+          Pattern.compile("kubectl .*? label pod etcd tier-").matcher(refused.oneLine());
+      assertThat(unlabel.find()).as("%s", refused).isTrue();
+      lab.must(FIRST, unlabel.group());
       kubegraft.run("apply", "--yes", "-i", three).mustBeOk();
 
       assertThat(

@@ -254,7 +254,7 @@ public final class KubeApi implements AutoCloseable {
 
   /// What else an upgrade concerns.
   public Surroundings surroundings() {
-    return new SurroundingsReader(client, coreDns())
+    return new SurroundingsReader(client, coreDns(), staticPods())
         .read(ca.getNotAfter().toInstant(), time.instant());
   }
 

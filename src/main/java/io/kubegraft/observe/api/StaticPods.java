@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class StaticPods {
   private static final String HASH = "kubernetes.io/config.hash";
   private static final String MIRROR = "kubernetes.io/config.mirror";
+  private static final String ETCD_URLS = "kubeadm.kubernetes.io/etcd.advertise-client-urls";
 
   private static final String MARK = "kubegraft.io/mirror";
 
@@ -82,6 +83,28 @@ public final class StaticPods {
         .anyMatch(name ->
             Stream.of("nginx-proxy", "haproxy", "kube-sealos-lvscare")
                 .anyMatch(proxy -> name.equals(proxy + "-" + node)));
+  }
+
+  /// Names of the pods that kubeadm takes for members of its stacked etcd, and that are none.
+  public List<String> falseMembers() {
+    return falseMembers(
+        client
+            .pods()
+            .inNamespace("kube-system")
+            .withLabels(Map.of("component", "etcd", "tier", "control-plane"))
+            .list());
+  }
+
+  static List<String> falseMembers(PodList labelled) {
+    List<Pod> members =
+        mirrors(labelled).stream()
+            .filter(pod -> pod.getMetadata().getAnnotations().containsKey(ETCD_URLS))
+            .toList();
+    // Where etcd is external, kubeadm looks at no pod.
+    return labelled.getItems().stream()
+        .filter(pod -> !members.isEmpty() && !members.contains(pod))
+        .map(pod -> pod.getMetadata().getName())
+        .toList();
   }
 
   /// The mirrors of static pods that have this label.

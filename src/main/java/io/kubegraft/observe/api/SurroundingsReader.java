@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads what else of a cluster an upgrade concerns.
-record SurroundingsReader(KubernetesClient client, CoreDns dns) {
+record SurroundingsReader(KubernetesClient client, CoreDns dns, StaticPods staticPods) {
   /// So long are the certificates valid that an upgrade renews.
   private static final Duration RENEWED = Duration.ofDays(365);
 
@@ -46,7 +46,8 @@ record SurroundingsReader(KubernetesClient client, CoreDns dns) {
         kubelets.gates(),
         Optional.of(caEnds)
             .filter(end -> end.isBefore(now.plus(RENEWED)))
-            .map(end -> LocalDate.ofInstant(end, ZoneOffset.UTC)));
+            .map(end -> LocalDate.ofInstant(end, ZoneOffset.UTC)),
+        staticPods.falseMembers());
   }
 
   private record Api(String group, String version) {

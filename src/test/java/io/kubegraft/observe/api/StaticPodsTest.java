@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodListBuilder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,25 @@ class StaticPodsTest {
         .endCondition()
         .endStatus()
         .build();
+  }
+
+  @Test
+  void aWorkloadWithEtcdsLabelsIsInKubeadmsWayOnlyWhereEtcdIsStacked() {
+    Pod workload = pod("a", "True");
+    Pod member = pod("b", "True");
+    member
+        .getMetadata()
+        .setAnnotations(
+            Map.of(
+                "kubernetes.io/config.mirror",
+                "b",
+                "kubeadm.kubernetes.io/etcd.advertise-client-urls",
+                "https://10.0.0.1:2379"));
+    member.getMetadata().setName("etcd-k8s-node1");
+
+    assertThat(StaticPods.falseMembers(new PodListBuilder().withItems(member, workload).build()))
+        .containsExactly(NAME);
+    assertThat(StaticPods.falseMembers(new PodListBuilder().withItems(workload).build())).isEmpty();
   }
 
   @Test
