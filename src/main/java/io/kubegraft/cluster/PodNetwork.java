@@ -37,8 +37,10 @@ public record PodNetwork(List<Allocator> allocators, Cilium cilium, Calico calic
   /// @param pools IPPools that are not disabled
   /// @param blocks those that nodes have claimed
   /// @param peered nodes that a BGPPeer names
-  public record Calico(List<AddressPool> pools, List<Cidr> blocks, Set<String> peered) {
-    public static final Calico NONE = new Calico(List.of(), List.of(), Set.of());
+  /// @param mesh whether every node peers with every other one by itself
+  public record Calico(
+      List<AddressPool> pools, List<Cidr> blocks, Set<String> peered, boolean mesh) {
+    public static final Calico NONE = new Calico(List.of(), List.of(), Set.of(), true);
 
     public Calico {
       pools = List.copyOf(pools);

@@ -116,6 +116,7 @@ final class ClusterAdmission {
   /// Of the nodes that were taken, and of the cluster that they make.
   List<Note> notes() {
     List<Note> notes = new ArrayList<>(addresses.notes(taken));
+    new NetworkSetup(spec, state, found).note(taken).ifPresent(notes::add);
     notes.addAll(ProviderId.notes(taken, found));
     if (taken.stream().anyMatch(NodeToBe::controlPlane)) {
       KubeletAccess.unknown(spec, state, found).ifPresent(notes::add);

@@ -144,7 +144,7 @@ class ClusterAdmissionTest {
     assertOut(workers(SIX, SEVEN), "k8s-node7", Code.NODE_ADDRESSES, "Cilium");
 
     cilium = PodNetwork.Cilium.NONE;
-    calico = new PodNetwork.Calico(pools("10.0.0.0/23"), Cidr.all("10.0.0.0/24"), Set.of());
+    calico = new PodNetwork.Calico(pools("10.0.0.0/23"), Cidr.all("10.0.0.0/24"), Set.of(), true);
     assertThat(notes(workers(SIX))).isEmpty();
     assertThat(notes(workers(SIX, SEVEN))).contains("free blocks for 1 of 2 new nodes");
   }
@@ -219,11 +219,15 @@ class ClusterAdmissionTest {
   }
 
   @Test
-  void whereTheDonorHasBgpPeersOfItsOwnTheNewNodeMustHaveSome() {
-    calico = new PodNetwork.Calico(List.of(), List.of(), Set.of("k8s-node4"));
+  void whereTheDonorHasBgpPeersOfItsOwnAndThereIsNoMeshTheNewNodeMustHaveSome() {
+    calico = new PodNetwork.Calico(List.of(), List.of(), Set.of("k8s-node4"), false);
     assertOut(workers(SIX), "k8s-node6", Code.NODE_NETWORK, "BGPPeer");
 
-    calico = new PodNetwork.Calico(List.of(), List.of(), Set.of("k8s-node4", "k8s-node6"));
+    calico = new PodNetwork.Calico(List.of(), List.of(), Set.of("k8s-node4"), true);
+    assertThat(workers(SIX).leftOut()).isEmpty();
+    assertThat(notes(workers(SIX))).contains("BGPPeer for the donor, and none for k8s-node6");
+
+    calico = new PodNetwork.Calico(List.of(), List.of(), Set.of("k8s-node4", "k8s-node6"), false);
     assertThat(workers(SIX + " peer_with_router=true peers=\"[{'as': 1}]\"").leftOut()).isEmpty();
   }
 

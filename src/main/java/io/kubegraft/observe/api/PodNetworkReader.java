@@ -140,7 +140,9 @@ public final class PodNetworkReader {
                             Stream.of(field(spec, "blockSize")),
                             range.isIpv6() ? 122 : 26))),
         calico("blockaffinities", spec -> Cidr.parse(field(spec, "cidr")).stream()),
-        Set.copyOf(calico("bgppeers", PodNetworkReader::peered)));
+        Set.copyOf(calico("bgppeers", PodNetworkReader::peered)),
+        !calico("bgpconfigurations", spec -> Stream.of(field(spec, "nodeToNodeMeshEnabled")))
+            .contains("false"));
   }
 
   private static Stream<String> peered(Map<?, ?> peer) {

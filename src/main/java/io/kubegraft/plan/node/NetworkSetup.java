@@ -10,8 +10,11 @@ import io.kubegraft.inventory.Role;
 import io.kubegraft.inventory.WantedSetting;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -109,7 +112,7 @@ public final class NetworkSetup {
 
   private Optional<LeftOut> donorsPeers(NodeToBe node) {
     return Optional.of(node.host())
-        .filter(host -> isPeered(node.donor()) && !isPeered(host))
+        .filter(_ -> lacksPeers(node) && !found.network().calico().mesh())
         .map(host ->
             out(
                 host,
@@ -119,6 +122,28 @@ public final class NetworkSetup {
                 Next.kubectl("get bgppeers.crd.projectcalico.org -o yaml")
                     .then(Next.words(ownPeers(host)))
                     .thenPlan()));
+  }
+
+  /// With the full mesh other nodes learn a node's routes; a router that is the donor's peer does
+  /// not.
+  public Optional<Note> note(List<NodeToBe> taken) {
+    List<String> names =
+        taken.stream()
+            .filter(this::lacksPeers)
+            .map(node -> node.host().nodeName())
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                "Calico has a BGPPeer for the donor, and none for "
+                    + Many.names(names)
+                    + ": only other nodes will get routes to pods there. If a router needs them too, create a BGPPeer for each new node"));
+  }
+
+  private boolean lacksPeers(NodeToBe node) {
+    return isPeered(node.donor()) && !isPeered(node.host());
   }
 
   private boolean isPeered(HostSpec host) {
@@ -161,8 +186,7 @@ public final class NetworkSetup {
 
   private boolean isWritten(CniConfig config) {
     // kube-router's own manifests call the network mynet. Kubespray's pod mounts the folder too,
-    // but
-    // only to add the subnet to a file that is there.
+    // but only to add the subnet to a file that is there.
     boolean kubesprays =
         config.path().endsWith("/10-macvlan.conf")
             || (config.path().endsWith("/10-kuberouter.conflist")

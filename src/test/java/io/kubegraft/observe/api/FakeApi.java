@@ -360,6 +360,7 @@ public final class FakeApi implements AutoCloseable {
             "nodes",
             "ippools",
             "blockaffinities",
+            "bgpconfigurations",
             "bgppeers",
             "secrets",
             "configmaps",

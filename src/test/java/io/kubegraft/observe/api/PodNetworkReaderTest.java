@@ -78,6 +78,10 @@ class PodNetworkReaderTest extends AgainstFakeApi {
     assertThat(inWords(calico.pools())).isEqualTo("10.0.0.0/24>25");
     assertThat(calico.blocks()).isEqualTo(Cidr.all("10.0.0.0/25"));
     assertThat(calico.peered()).containsExactlyInAnyOrder("n1", "n2", "n3");
+    assertThat(calico.mesh()).isTrue();
+
+    calico("bgpconfigurations/default", "BGPConfiguration", "'nodeToNodeMeshEnabled': false");
+    assertThat(read("calico-node").calico().mesh()).isFalse();
   }
 
   private static void calico(String path, String kind, String spec) {
