@@ -294,7 +294,13 @@ public final class Kernel {
     return found.equals(wanted)
         || (key.equals("net.ipv4.ip_local_reserved_ports")
             ? ports(found).equals(ports(wanted))
-            : inDecimal(found).equals(inDecimal(wanted)));
+            : beginsWith(inDecimal(found), inDecimal(wanted)));
+  }
+
+  /// A setting of several numbers takes fewer, as in `kernel.printk = 3`, and keeps the others.
+  private static boolean beginsWith(List<String> found, List<String> wanted) {
+    boolean numbers = found.stream().allMatch(word -> word.matches("-?\\d+"));
+    return wanted.equals(numbers ? found.stream().limit(wanted.size()).toList() : found);
   }
 
   /// The kernel takes numbers in three bases, and shows them in one.
