@@ -1,5 +1,6 @@
 package io.kubegraft.graft.trial;
 
+import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
@@ -40,7 +41,13 @@ record PodPackets(Host host, String uid) {
     script.append("wait\n");
     Map<String, String> said = new HashMap<>();
     host.must(
-            given(ENTER, "uid=" + Shell.quote(uid) + " script=" + Shell.quote(script.toString())),
+            given(
+                ENTER,
+                OwnProcesses.functions()
+                    + "uid="
+                    + Shell.quote(uid)
+                    + " script="
+                    + Shell.quote(script.toString())),
             LIMIT)
         .lines()
         .map(line -> line.split(" ", 2))

@@ -1,6 +1,6 @@
 # send packets from the trial's pod
 # shellcheck shell=sh disable=SC2154
-# Given: uid (of the pod), script (for bash). The script runs in the pod's network namespace, with the host's programs:
+# Given: processes.sh, uid (of the pod), script (for bash). The script runs in the pod's network namespace, with the host's programs:
 # the pause image has none.
 for program in bash nsenter timeout ip; do
   command -v "$program" >/dev/null || {
@@ -8,9 +8,8 @@ for program in bash nsenter timeout ip; do
     exit 1
   }
 done
-# The kubelet names a pod's cgroup by its UID; systemd's driver writes _ for -.
 own=$(readlink /proc/self/ns/net)
-pid=$(grep -ls "pod$(echo "$uid" | tr - .)" /proc/[0-9]*/cgroup | cut -d/ -f3 | while read -r each; do
+pid=$(uid_processes "$uid" | while read -r each; do
   if [ "$(readlink "/proc/$each/ns/net")" != "$own" ] && [ -r "/proc/$each/root/etc/resolv.conf" ]; then
     echo "$each"
     break

@@ -20,21 +20,49 @@ control_groups() (
   done 2>/dev/null <"/proc/$1/cgroup" || :
 )
 
-# static_uid PID: the UID of its pod, if that is a static one.
-static_uid() (
-  group=$(control_groups "$1" | grep -e 'kubepods.*[/-]pod' | head -n 1)
+# pod_uid PID: the UID of its outermost pod. A cluster that runs in a pod has pods, too.
+pod_uid() (
+  group=$(control_groups "$1" | grep -e 'kubepods.*[/-]pod' -e '[0-9a-f]\{64\}' | head -n 1)
   # A user who was given a control group may name those below it.
   [ -n "$group" ] && [ -z "$(find "$group" -prune ! -user "$(id -u)" 2>/dev/null)" ] || exit 0
-  # The outermost pod: a cluster that runs in a pod has static pods, too.
-  uid=${group#*kubepods}
-  uid=${uid#*[/-]pod}
-  uid=${uid%%[/.]*}
+  case $group in
+    *kubepods*[/-]pod*)
+      uid=${group#*kubepods}
+      uid=${uid#*[/-]pod}
+      ;;
+    *)
+      # With `cgroupsPerQOS: false` a group is named by its container alone. The kubelet links that name to the pod's logs.
+      uid=$(readlink /var/log/containers/*-"$(echo "$group" | grep -o '[0-9a-f]\{64\}' | head -n 1)".log) || exit 0
+      uid=${uid%/*/*}
+      uid=${uid##*_}
+      ;;
+  esac
+  # systemd's names have underscores for dashes.
+  echo "${uid%%[/.]*}" | tr _ -
+)
+
+# uid_processes UID: of the pod with that UID.
+uid_processes() (
+  uid=$1
+  set -- -e "pod$(echo "$uid" | tr - .)"
+  for container in $(find /var/log/containers -type l -exec ls -l {} + 2>/dev/null |
+    sed -n "s#.*-\([0-9a-f]\{64\}\)\.log -> .*_$uid/.*#\1#p"); do
+    set -- "$@" -e "$container"
+  done
+  for pid in $(grep -ls "$@" /proc/[0-9]*/cgroup | sed 's#/cgroup$##; s#.*/##'); do
+    [ "$(pod_uid "$pid")" != "$uid" ] || echo "$pid"
+  done
+)
+
+# static_uid PID: the UID of its pod, if that is a static one.
+static_uid() (
+  uid=$(pod_uid "$1")
   case $uid in
+    '') exit 0 ;;
     *[!0-9a-f]*) ;;
     *) [ ${#uid} != 32 ] || { echo "$uid" && exit; } ;;
   esac
-  # A manifest may set the UID itself. systemd's names have underscores for its dashes.
-  uid=$(echo "$uid" | tr _ -)
+  # A manifest may set the UID itself.
   if manifest_values uid /etc/kubernetes/manifests/* | grep -qxF -e "$uid"; then echo "$uid"; fi
 )
 

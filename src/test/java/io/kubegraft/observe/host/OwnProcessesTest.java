@@ -62,7 +62,30 @@ class OwnProcessesTest {
     etcd(8, groups, HASH, "etcd-node1");
 
     assertThat(run("pod_processes etcd")).isEqualTo("8");
+    assertThat(run("uid_processes " + UUID)).isEqualTo("7");
     assertThat(run("pod_logs etcd")).contains(HASH).doesNotContain(UUID);
+  }
+
+  /// As with `cgroupsPerQOS: false`.
+  @ParameterizedTest
+  @ValueSource(strings = {"0::/k8s.io/ID", "0::/system.slice/crio-ID.scope/container"})
+  void wherePodsHaveNoControlGroupsTheKubeletsLinksTellWhoseAContainerIs(String groups)
+      throws IOException {
+    Files.createDirectories(host.path("/var/log/containers"));
+    for (int number : new int[] {7, 8, 9}) {
+      String uid = number == 7 ? UUID : HASH;
+      String container = String.valueOf(number).repeat(64);
+      etcd(number, groups.replace("ID", container), uid, "etcd-node1");
+      // The last one is a container that no kubelet has started.
+      if (number < 9) {
+        Files.createSymbolicLink(
+            host.path("/var/log/containers/etcd-node1_kube-system_etcd-" + container + ".log"),
+            Path.of("/var/log/pods/kube-system_etcd-node1_" + uid + "/etcd/0.log"));
+      }
+    }
+
+    assertThat(run("pod_processes etcd")).isEqualTo("8");
+    assertThat(run("uid_processes " + UUID)).isEqualTo("7");
   }
 
   @Test
