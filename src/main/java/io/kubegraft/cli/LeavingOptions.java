@@ -27,7 +27,7 @@ final class LeavingOptions {
   @Option(
       names = "--accept-references",
       description =
-          "Continue although workloads, or the cluster's endpoint, name a host that is removed.")
+          "Continue although workloads, the cluster's endpoint or Calico's routes need the host.")
   private boolean acceptReferences;
 
   @Option(
