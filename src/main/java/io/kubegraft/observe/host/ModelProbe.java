@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /// Reads from a donor what makes it a node: one script, one round trip.
 public final class ModelProbe {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  /// The script starts hundreds of programs, also while the donor serves several newcomers.
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private ModelProbe() {}
 
