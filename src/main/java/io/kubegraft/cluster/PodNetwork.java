@@ -37,9 +37,9 @@ public record PodNetwork(List<Allocator> allocators, Cilium cilium, Calico calic
   /// @param pools IPPools that are not disabled
   /// @param blocks those that nodes have claimed
   /// @param peered nodes that a BGPPeer names
-  /// @param mesh whether every node peers with every other one by itself
+  /// @param allPeered whether every node has peers: by the full mesh, or by a BGPPeer for all nodes
   public record Calico(
-      List<AddressPool> pools, List<Cidr> blocks, Set<String> peered, boolean mesh) {
+      List<AddressPool> pools, List<Cidr> blocks, Set<String> peered, boolean allPeered) {
     public static final Calico NONE = new Calico(List.of(), List.of(), Set.of(), true);
 
     public Calico {

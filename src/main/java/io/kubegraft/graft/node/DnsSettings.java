@@ -95,6 +95,8 @@ final class DnsSettings {
         own.stream()
             .filter(server -> !servers.contains(server))
             .filter(server -> !server.startsWith("127.") && !server.equals("::1"))
+            // NetworkManager drops an address with a link's name, such as fe80::1%eth0.
+            .filter(server -> !server.contains("%"))
             // dhclient refuses its whole file for an IPv6 address in this option.
             .filter(server -> client != DnsClient.DHCLIENT || !server.contains(":"))
             .distinct()

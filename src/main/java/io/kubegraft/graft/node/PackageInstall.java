@@ -86,7 +86,8 @@ public final class PackageInstall implements Work {
               --allow-downgrades %1$s && return
             apt-cache madison %3$s | head -n 8
           elif command -v dnf >/dev/null 2>&1; then
-            dnf install -y -q --disableexcludes=all %2$s && return
+            # Kubernetes' repository excludes the kubelet. dnf 4 says "all" for what dnf 5 calls "*".
+            dnf install -y -q --setopt='disable_excludes=all,*' %2$s && return
             dnf list -q --showduplicates %3$s | tail -n 8
           elif command -v zypper >/dev/null 2>&1; then
             zypper --non-interactive install --oldpackage %1$s && return

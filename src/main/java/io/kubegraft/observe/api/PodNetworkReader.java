@@ -141,8 +141,15 @@ public final class PodNetworkReader {
                             range.isIpv6() ? 122 : 26))),
         calico("blockaffinities", spec -> Cidr.parse(field(spec, "cidr")).stream()),
         Set.copyOf(calico("bgppeers", PodNetworkReader::peered)),
-        !calico("bgpconfigurations", spec -> Stream.of(field(spec, "nodeToNodeMeshEnabled")))
-            .contains("false"));
+        calico("bgppeers", PodNetworkReader::ofAllNodes).contains(true)
+            || !calico("bgpconfigurations", spec -> Stream.of(field(spec, "nodeToNodeMeshEnabled")))
+                .contains("false"));
+  }
+
+  private static Stream<Boolean> ofAllNodes(Map<?, ?> peer) {
+    return Stream.of(
+        field(peer, "node").isEmpty()
+            && Set.of("", "all()").contains(field(peer, "nodeSelector").strip()));
   }
 
   private static Stream<String> peered(Map<?, ?> peer) {

@@ -84,6 +84,7 @@ final class KeptLines {
     String comments = String.join("\n", answer.all("resolver")).toLowerCase(Locale.ROOT);
     return Stream.of("NetworkManager", "systemd-resolved", "resolvconf", "dhcpcd", "netconfig")
         .filter(name -> comments.contains(name.toLowerCase(Locale.ROOT)))
+        .filter(name -> !answer.all("resolver-left").contains(name))
         .findFirst()
         .orElse(answer.all("dhclient").isEmpty() ? "" : "dhclient");
   }

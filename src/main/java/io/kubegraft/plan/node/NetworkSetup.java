@@ -112,7 +112,7 @@ public final class NetworkSetup {
 
   private Optional<LeftOut> donorsPeers(NodeToBe node) {
     return Optional.of(node.host())
-        .filter(_ -> lacksPeers(node) && !found.network().calico().mesh())
+        .filter(_ -> lacksPeers(node) && !found.network().calico().allPeered())
         .map(host ->
             out(
                 host,
@@ -124,8 +124,7 @@ public final class NetworkSetup {
                     .thenPlan()));
   }
 
-  /// With the full mesh other nodes learn a node's routes; a router that is the donor's peer does
-  /// not.
+  /// The peers of all nodes learn a node's routes; one that only the donor has does not.
   public Optional<Note> note(List<NodeToBe> taken) {
     List<String> names =
         taken.stream()
@@ -139,7 +138,7 @@ public final class NetworkSetup {
             new Note(
                 "Calico has a BGPPeer for the donor, and none for "
                     + Many.names(names)
-                    + ": only other nodes will get routes to pods there. If a router needs them too, create a BGPPeer for each new node"));
+                    + ": that peer gets no routes from there. If it needs them, create a BGPPeer for each new node"));
   }
 
   private boolean lacksPeers(NodeToBe node) {

@@ -141,8 +141,11 @@ try_packages() {
       ;;
     zypper) out=$(zypper --non-interactive --ignore-unknown install "$@" 2>&1) ;;
     *)
-      out=$("$manager" install -y -q --setopt=strict=0 --setopt=timeout=10 --setopt=retries=1 \
-        --setopt='*.skip_if_unavailable=1' "$@" 2>&1)
+      lenient=--setopt=strict=0
+      if "$manager" --version 2>/dev/null | grep -q '^dnf5'; then lenient=--skip-unavailable; fi
+      # It ends with 0 also where a repository did not answer.
+      out=$("$manager" install -y $lenient --setopt=timeout=10 --setopt=retries=1 \
+        --setopt='*.skip_if_unavailable=1' "$@" 2>&1) && ! say "$out" | grep -q 'Curl error'
       ;;
   esac && return 0
   say "$out" | grep 'Could not get lock' | head -n 1

@@ -5,10 +5,13 @@ tunnel() {
   awk '{kind = ""; port = ""
         for (i = 1; i <= NF; i++) {
           if ($i == "vxlan" || $i == "geneve" || $i == "ipip" || $i == "wireguard") kind = $i
-          if ($i == "dstport") port = $(i + 1)
+          if ($i == "dstport") port = $(i + 1) "/"
         }}
-       kind == "vxlan" {print "VXLAN " port "/udp"; exit}
-       kind == "geneve" {print "Geneve " port "/udp"; exit}
+       # Before 6.4 iproute2 shows no port of a tunnel in "external" mode.
+       port == "" && kind == "geneve" {port = "(by default) 6081/"}
+       port == "" && $2 ~ /^cilium_vxlan/ {port = "(by default) 8472/"}
+       kind == "vxlan" {print "VXLAN " port "udp"; exit}
+       kind == "geneve" {print "Geneve " port "udp"; exit}
        kind == "ipip" {print "IP-in-IP protocol 4"; exit}
        kind == "wireguard" {print "WireGuard udp"; exit}' | grep .
 }

@@ -9,7 +9,7 @@ for p; do
       apt-cache madison "$name" 2>/dev/null | cut -d '|' -f 2 | tr -d ' ' | grep -qxF "$version" || continue
   elif command -v rpm >/dev/null 2>&1; then
     [ "$(rpm -q --qf '%{VERSION}-%{RELEASE}' "$name" 2>/dev/null)" = "$version" ] ||
-      dnf -q -C --disableexcludes=all list --showduplicates "$name-$version" >/dev/null 2>&1 || continue
+      dnf -q -C --setopt='disable_excludes=all,*' list --showduplicates "$name-$version" >/dev/null 2>&1 || continue
   else
     continue
   fi

@@ -240,6 +240,10 @@ kept() {
     say "resolver-link $(readlink /etc/resolv.conf)"
   else
     lines resolver /etc/resolv.conf '#*'
+    # Told to leave the file alone, NetworkManager leaves its old comment in it, too.
+    if NetworkManager --print-config 2>/dev/null | grep -qxE 'dns=none|rc-manager=(unmanaged|none)'; then
+      say "resolver-left NetworkManager"
+    fi
     for file in /run/dhclient*.pid; do [ -e "$file" ] && say "dhclient yes"; done
   fi
   # One line for each unit, in this order.

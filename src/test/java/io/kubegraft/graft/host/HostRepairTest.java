@@ -397,6 +397,14 @@ class HostRepairTest {
   }
 
   @Test
+  void aRepositoryThatDnfSkipsIsTheReasonThoughDnfEndsWell() throws IOException {
+    program("dnf", "echo '  - Curl error (7): no connection to the server'\n");
+
+    assertThat(mend(host("sh"), List.of(new Mend.TryPackages("dnf", List.of("kg-tools")))))
+        .contains("kg-tools (- Curl error (7): no connection to the server)");
+  }
+
+  @Test
   void theInventorysProxyReachesThePackageManagerAndItsPasswordNoMessage() throws IOException {
     String address = "http://joe:it's $ecret@127.0.0.1:1";
     program("dnf", "echo \"$https_proxy\" >ROOT/proxy; echo \"no way to $HTTPS_PROXY\"; exit 1\n");

@@ -81,6 +81,7 @@ class HostDnsTest {
 
   @Test
   void networkManagerKeepsTheHostsOwnServersAndSettings() {
+    newcomer.file("/etc/resolv.conf", OWN + "nameserver fe80::1%eth0\n");
     donor.file(DnsClient.NETWORK_MANAGER.file(), MANAGER.formatted(""));
     newcomer.file(DnsClient.NETWORK_MANAGER.file(), "[main]\ndns=default\n");
 

@@ -78,10 +78,13 @@ class PodNetworkReaderTest extends AgainstFakeApi {
     assertThat(inWords(calico.pools())).isEqualTo("10.0.0.0/24>25");
     assertThat(calico.blocks()).isEqualTo(Cidr.all("10.0.0.0/25"));
     assertThat(calico.peered()).containsExactlyInAnyOrder("n1", "n2", "n3");
-    assertThat(calico.mesh()).isTrue();
+    assertThat(calico.allPeered()).isTrue();
 
     calico("bgpconfigurations/default", "BGPConfiguration", "'nodeToNodeMeshEnabled': false");
-    assertThat(read("calico-node").calico().mesh()).isFalse();
+    assertThat(read("calico-node").calico().allPeered()).isFalse();
+
+    calico("bgppeers/d", "BGPPeer", "'nodeSelector': 'all()'");
+    assertThat(read("calico-node").calico().allPeered()).isTrue();
   }
 
   private static void calico(String path, String kind, String spec) {
