@@ -17,12 +17,14 @@ era_versions
 with_nft() {
   put "$1" /usr/sbin/nft "$debian/usr/sbin/nft"
   with_libraries "$1" "$debian/usr/sbin/nft"
+  # Without it nft lists tcp as 6, and a kube-proxy that starts again deletes all Services as unknown.
+  put "$1" /etc/protocols "$debian/etc/protocols"
 }
 
 debian_install binutils
 debian_update
 debian_unpack "$debian" busybox-static nftables libnftables1 libnftnl11 libmnl0 libxtables12 libjansson4 libgmp10 libedit2 libtinfo6 \
-  libbsd0 libmd0 libc6 iptables
+  libbsd0 libmd0 libc6 iptables netbase
 
 find "$plain" -name '*.tar' ! -name kube-proxy.tar -exec ln -t "$dest" {} +
 
