@@ -81,6 +81,16 @@ final class Lab {
         .mustBeOk();
   }
 
+  /// Runs the advised commands that have these words, as they are shown.
+  void follow(LocalProgram.Ended ended, String... commands) {
+    for (String command : commands) {
+      List<String> lines = ended.said().lines().filter(line -> line.contains(command)).toList();
+      assertThat(lines).as("%s in %s", command, ended).isNotEmpty();
+      String line = lines.getFirst();
+      in(Map.of(), List.of("bash", "-c", line.substring(line.indexOf("ssh ")))).await().mustBeOk();
+    }
+  }
+
   /// Every node can run the lab's workloads.
   void spreadImages() {
     LocalProgram.run(List.of(PROGRAM, "images")).mustBeOk();
@@ -146,7 +156,8 @@ final class Lab {
     List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
     up.addAll(List.of(how));
     LocalProgram.run(up).mustBeOk();
-    anew();
+    used.clear();
+    off.clear();
   }
 
   boolean isOfKubeadm() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Workers leave that have a volume, that a DaemonSet names, and whose pod network is in trouble.
 /// The commands that kubegraft advises are run as they are shown.
@@ -66,12 +65,12 @@ final class LeavingWorkers {
 
     LocalProgram.Ended refused = remove(lab, "k8s-node5", "--force");
     assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
-    follow(lab, refused, "patch configmap api", "rollout restart", "delete pv spare");
+    lab.follow(refused, "patch configmap api", "rollout restart", "delete pv spare");
     lab.kubectl("rollout", "status", "daemonset/shipper", "--timeout=90s");
 
     LocalProgram.Ended held = remove(lab, "k8s-node5", "--force", "--drain-timeout", "20");
     assertThat(held.said()).contains("example.org/backup").doesNotContain("poddisruptionbudgets");
-    follow(lab, held, "patch pod held");
+    lab.follow(held, "patch pod held");
 
     // As Calico's does, it asks the API through the local proxy.
     whenAPodGoes(
@@ -93,17 +92,6 @@ final class LeavingWorkers {
             List.of("remove", "--yes", "--accept-pending", "-i", "examples/1-start.ini"));
     words.addAll(List.of(more));
     return new Kubegraft(lab, state).run(words.toArray(String[]::new));
-  }
-
-  private static void follow(Lab lab, LocalProgram.Ended ended, String... commands) {
-    for (String command : commands) {
-      List<String> lines = ended.said().lines().filter(line -> line.contains(command)).toList();
-      assertThat(lines).as("%s in %s", command, ended).isNotEmpty();
-      String line = lines.getFirst();
-      lab.in(Map.of(), List.of("bash", "-c", line.substring(line.indexOf("ssh "))))
-          .await()
-          .mustBeOk();
-    }
   }
 
   private static void whenAPodGoes(Lab lab, String host, String command) {

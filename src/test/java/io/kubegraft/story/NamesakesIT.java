@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(
     named = "kubegraft.stories",
     matches = "all",
-    disabledReason = "it has not passed on the lab yet: -Dkubegraft.stories=all")
+    disabledReason = "it needs a cluster of kubeadm, and ten minutes: -Dkubegraft.stories=all")
 @ExtendWith(OnLab.class)
 class NamesakesIT {
   private static final String FIRST = "k8s-node1";
@@ -91,10 +89,7 @@ class NamesakesIT {
       // kubeadm itself takes a pod with these labels for a member of etcd.
       LocalProgram.Ended refused = kubegraft.run("plan", "-i", three);
       assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
-      Matcher unlabel =
-          Pattern.compile("kubectl .*? label pod etcd tier-").matcher(refused.oneLine());
-      assertThat(unlabel.find()).as("%s", refused).isTrue();
-      lab.must(FIRST, unlabel.group());
+      lab.follow(refused, "label pod");
       kubegraft.run("apply", "--yes", "-i", three).mustBeOk();
 
       assertThat(
