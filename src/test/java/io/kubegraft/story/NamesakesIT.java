@@ -68,15 +68,7 @@ class NamesakesIT {
     try {
       Kubegraft kubegraft = new Kubegraft(lab, state);
       String three = controlPlanes(FIRST, "k8s-node2", "k8s-node3");
-      for (String host : Lab.HOSTS) {
-        lab.must(
-            host,
-            """
-            echo '10.200.70.11 k8s-api.lab' >>/etc/hosts
-            printf '%s\\n' https_proxy=http://127.0.0.1:9 HTTP_PROXY=http://127.0.0.1:9 \\
-              KUBECONFIG=/nowhere ETCDCTL_USER=nobody >>/etc/environment
-            """);
-      }
+      Lab.HOSTS.forEach(host -> lab.must(host, "echo '10.200.70.11 k8s-api.lab' >>/etc/hosts"));
       lab.must(
           FIRST,
           "sed -i 's/^    image:/    env: [{name: no_proxy, value: its.own}]\\n&/'"
@@ -90,6 +82,15 @@ class NamesakesIT {
       LocalProgram.Ended refused = kubegraft.run("plan", "-i", three);
       assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
       lab.follow(refused, "label pod");
+
+      for (String host : Lab.HOSTS) {
+        lab.must(
+            host,
+            """
+            printf '%s\\n' https_proxy=http://127.0.0.1:9 HTTP_PROXY=http://127.0.0.1:9 \\
+              KUBECONFIG=/nowhere ETCDCTL_USER=nobody >>/etc/environment
+            """);
+      }
       kubegraft.run("apply", "--yes", "-i", three).mustBeOk();
 
       assertThat(
