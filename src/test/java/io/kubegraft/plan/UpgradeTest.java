@@ -379,7 +379,7 @@ class UpgradeTest {
   void aWorkloadThatKubeadmTakesForAMemberIsNamedIfKubeadmIsToRun() {
     world.falseMembers.add("shop-etcd-0");
 
-    assertRefused(world.plan("1.36"), "These are none: shop-etcd-0");
+    assertRefused(world.plan("1.36"), "are not members: shop-etcd-0");
     assertThat(world.has("v1.35.4").plan("1.35.4").refusals()).isEmpty();
   }
 

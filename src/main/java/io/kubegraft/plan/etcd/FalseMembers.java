@@ -21,7 +21,7 @@ public final class FalseMembers {
             new Refusal(
                 Code.ETCD_STACKED,
                 "kubeadm would fail: it takes every pod of kube-system with the labels component=etcd"
-                    + " and tier=control-plane for a member of etcd. These are none: "
+                    + " and tier=control-plane for a member of etcd. These pods are not members: "
                     + Many.names(pods),
                 Next.kubectl("-n kube-system label pod " + Shell.words(pods) + " tier-")
                     .as("if a controller makes the pod, change its template instead")

@@ -22,7 +22,8 @@ control_groups() (
 
 # pod_uid PID: the UID of its outermost pod. A cluster that runs in a pod has pods, too.
 pod_uid() (
-  group=$(control_groups "$1" | grep -e 'kubepods.*[/-]pod' -e '[0-9a-f]\{64\}' | head -n 1)
+  group=$(control_groups "$1" | grep -e 'kubepods.*[/-]pod' | head -n 1)
+  [ -n "$group" ] || group=$(control_groups "$1" | grep '[0-9a-f]\{64\}' | head -n 1)
   # A user who was given a control group may name those below it.
   [ -n "$group" ] && [ -z "$(find "$group" -prune ! -user "$(id -u)" 2>/dev/null)" ] || exit 0
   case $group in

@@ -53,6 +53,7 @@ class OwnProcessesTest {
         "0::/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-podU_ID.slice/cri-containerd-c1.scope",
         "0::/kubepods.slice/kubepods-podU_ID.slice/crio-c1.scope/container",
         "0::/kubepods/burstable/podUID/c1",
+        "12:rdma:/docker/" + HASH + HASH + "\n4:cpu:/kubepods/podUID/c1",
         "12:rdma:/\n4:cpu,cpuacct:/kubepods/podUID/c1\n1:name=systemd:/kubepods/podUID/c1\n0::/system.slice/containerd.service",
         "0::/system.slice/containerd.service/kubepods-burstable-podU_ID.slice:cri-containerd:c1",
         "0::/lxc.payload.k8s-pod1/kubelet.slice/kubelet-kubepods.slice/kubelet-kubepods-podU_ID.slice/c1"
