@@ -128,6 +128,10 @@ public final class PodNetworkReader {
   }
 
   private Calico calico() {
+    List<Map<?, ?>> peers = calico("bgppeers", Stream::of);
+    boolean mesh =
+        !calico("bgpconfigurations", spec -> Stream.of(field(spec, "nodeToNodeMeshEnabled")))
+            .contains("false");
     return new Calico(
         calico(
             "ippools",
@@ -140,16 +144,13 @@ public final class PodNetworkReader {
                             Stream.of(field(spec, "blockSize")),
                             range.isIpv6() ? 122 : 26))),
         calico("blockaffinities", spec -> Cidr.parse(field(spec, "cidr")).stream()),
-        Set.copyOf(calico("bgppeers", PodNetworkReader::peered)),
-        calico("bgppeers", PodNetworkReader::ofAllNodes).contains(true)
-            || !calico("bgpconfigurations", spec -> Stream.of(field(spec, "nodeToNodeMeshEnabled")))
-                .contains("false"));
+        Set.copyOf(peers.stream().flatMap(PodNetworkReader::peered).toList()),
+        mesh || peers.stream().anyMatch(PodNetworkReader::isOfAllNodes));
   }
 
-  private static Stream<Boolean> ofAllNodes(Map<?, ?> peer) {
-    return Stream.of(
-        field(peer, "node").isEmpty()
-            && Set.of("", "all()").contains(field(peer, "nodeSelector").strip()));
+  private static boolean isOfAllNodes(Map<?, ?> peer) {
+    return field(peer, "node").isEmpty()
+        && Set.of("", "all()").contains(field(peer, "nodeSelector").strip());
   }
 
   private static Stream<String> peered(Map<?, ?> peer) {
