@@ -9,11 +9,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that are away while the cluster changes: one comes back and catches up, one never does.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 12, covers = "Repairs|Drifts|Outdated|Followers|/disk.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AbsentHostsIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
@@ -88,7 +87,6 @@ class AbsentHostsIT {
     cluster.assertEtcdOn(THREE.toArray(String[]::new));
     cluster.assertControlPlanesOn(THREE, THREE);
     assertNothingToDo(lab);
-    lab.anew();
   }
 
   private static void assertNothingToDo(Lab lab) {

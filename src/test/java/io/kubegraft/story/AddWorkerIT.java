@@ -18,11 +18,12 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The seed of it all: one line more in the inventory, and k8s-node6 is in service. And out again.
-@ExtendWith(OnLab.class)
+@Story(
+    minutes = 5,
+    covers = "graft/node/|graft/join/|graft/host/|graft/image/Image|NodeSteps|/model.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AddWorkerIT {
   private static final String INVENTORY = "examples/2-add-worker.ini";

@@ -18,11 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Every command that we advise and that only reads runs as it is shown, from where kubegraft runs:
 /// it is found, its options are known, and what it needs (certificates, kubeconfig) is there.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 4, covers = "problem/|EtcdCommands")
 class AdvisedReadsIT {
   private static final String LITERAL = "((?:\"(?:[^\"\\\\]|\\\\.)*\"\\s*\\+?\\s*)+)";
   private static final Pattern ON =

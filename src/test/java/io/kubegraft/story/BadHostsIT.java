@@ -6,12 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts and clusters that are not as they should be: refused or left out, with what was found and
 /// what to do, and nothing changed.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 4, covers = "plan/host/|/probe.sh|Admission")
 class BadHostsIT {
   @TempDir Path state;
   @TempDir Path folder;

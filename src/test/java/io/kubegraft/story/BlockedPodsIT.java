@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A webhook that fails closed, and that nobody can reach, keeps every new pod away. The wait says
 /// so while it waits, and goes on when the webhook is gone.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 3, covers = "PodTrouble|NodeProof|Webhooks")
 class BlockedPodsIT {
   private static final String WEBHOOK =
       """

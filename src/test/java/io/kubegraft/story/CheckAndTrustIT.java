@@ -7,13 +7,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What is done with hosts before they are anybody's.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 3, covers = "CheckCommand|TrustCommand|remote/|/mend.sh")
 class CheckAndTrustIT {
   @TempDir Path state;
   @TempDir Path folder;

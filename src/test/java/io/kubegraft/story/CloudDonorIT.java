@@ -7,18 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Workers as clusters in clouds have them: the kubelet takes the node's name from its host, and
 /// asks the cluster for the certificate that it serves with.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 3, covers = "ServingCertificate|ServingRequest|KubeletEnv|KubeletStart")
 class CloudDonorIT {
   @TempDir Path state;
 
   @AfterEach
   void others(Lab lab) {
-    lab.anew();
+    lab.resetAfterwards();
   }
 
   @Test

@@ -11,11 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The host is fit, and the cluster can't take it: the plan says so, and its advice opens the way.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 4, covers = "ClusterAdmission|PodAddresses|ProviderId|KubeletAccess|DryRuns")
 class ClusterLimitsIT {
   private static final String WORKER = "examples/2-add-worker.ini";
   private static final String DONOR = "k8s-node4";

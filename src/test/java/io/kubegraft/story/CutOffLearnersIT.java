@@ -12,12 +12,11 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The new member's host can't be reached any more while it is being added: before the add, after
 /// it, after the start. Whatever the report says is so, and the next run goes on.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 10, covers = "Learner|CatchUp|EtcdLane")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CutOffLearnersIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
@@ -68,7 +67,6 @@ class CutOffLearnersIT {
       assertThat(last.exit()).as("%s", last).isEqualTo(0);
     }
     new GrownCluster(lab).assertEtcdOn("k8s-node1", "k8s-node2", "k8s-node3");
-    lab.anew();
   }
 
   private static String inventory() {

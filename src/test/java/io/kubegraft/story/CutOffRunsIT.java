@@ -7,11 +7,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kill it at any moment, and run it again: it goes on from what it sees.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 7, covers = "ClusterLock|Locking|Interruption|Runner|graft/copy/")
 class CutOffRunsIT {
   @TempDir Path state;
   @TempDir Path folder;

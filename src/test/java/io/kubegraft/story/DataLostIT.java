@@ -4,21 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The only member of etcd has lost its data, and a snapshot is there.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 3, covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh")
 class DataLostIT {
   @TempDir Path state;
   @TempDir Path folder;
-
-  @AfterEach
-  void asItWas(Lab lab) {
-    lab.anew();
-  }
 
   @Test
   void theSnapshotIsRestoredAndTheClusterIsAsItWasThen(Lab lab) {

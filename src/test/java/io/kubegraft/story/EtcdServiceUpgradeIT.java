@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A cluster of an older Kubespray, whose etcd runs as a service and serves version 2 of its API.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 50, covers = "MemberUpgrade|ServiceProgram|V2|CompanionWay|release/")
 class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
   private static final String V2 =
       ". /etc/etcd.env; curl -fsS --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY"

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 2, covers = "RuntimeStart|PresentFiles")
 class ExistingContainerdIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that aren't all alike, beside a cluster of plain Debian 12 (or whatever the lab's machine
 /// runs): each is taken as it is, mended, or refused with words. `lab/flavours` has one folder for
 /// each. Two stories are told at a time; `-Dkubegraft.stories=all` tells all.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 25, covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall")
 class FlavoursIT {
   private static final String BY_SUDO =
       " ansible_user=operator ansible_become=true ansible_become_password=operator";
@@ -96,23 +95,20 @@ class FlavoursIT {
     lab.blank();
     lab.flavour("k8s-node3", "dnf");
     assertThat(lab.sh("k8s-node3", "command -v iptables").exit()).isNotEqualTo(0);
-    try {
-      // Its donor must be of that family, too.
-      lab.must(
-          "k8s-node5",
-          "cat > /etc/os-release <<'END'\n%sEND\nsystemctl restart kubelet"
-              .formatted(lab.must("k8s-node3", "cat /etc/os-release")));
-      Lab.until(
-          "the donor's Node names the new system",
-          Duration.ofMinutes(1),
-          () -> lab.kubectl("get", "node", "k8s-node5", "-o", "wide").contains("Rocky Linux"));
+    lab.resetAfterwards();
+    // Its donor must be of that family, too.
+    lab.must(
+        "k8s-node5",
+        "cat > /etc/os-release <<'END'\n%sEND\nsystemctl restart kubelet"
+            .formatted(lab.must("k8s-node3", "cat /etc/os-release")));
+    Lab.until(
+        "the donor's Node names the new system",
+        Duration.ofMinutes(1),
+        () -> lab.kubectl("get", "node", "k8s-node5", "-o", "wide").contains("Rocky Linux"));
 
-      assertThat(graft(lab, "k8s-node3")).contains("install iptables");
+    assertThat(graft(lab, "k8s-node3")).contains("install iptables");
 
-      lab.must("k8s-node3", "rpm -q iptables && iptables -S");
-    } finally {
-      lab.anew();
-    }
+    lab.must("k8s-node3", "rpm -q iptables && iptables -S");
   }
 
   @Test

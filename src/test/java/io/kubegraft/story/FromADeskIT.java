@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// kubegraft on somebody's desk: with the hosts far away, or each behind a forwarded port on
 /// 127.0.0.1, as virtual machines are. That address is the way to a host, and says nothing of who
 /// it is.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 7, covers = "graft/copy/|CopyWays|remote/")
 class FromADeskIT {
   /// Of some 380 MB that a new worker gets.
   private static final long HARDLY_ANYTHING = 3_000_000;
@@ -65,18 +64,14 @@ class FromADeskIT {
   @Test
   void fromAFarDeskHardlyAnythingOfItGoesOverTheSlowLink(Lab lab) {
     lab.far();
-    try {
-      lab.blank("k8s-node6");
-      long before = overTheLink(lab);
-      new Kubegraft(lab, state)
-          .run("apply", "--yes", "-i", LabInventories.write(folder, "k8s-node6").toString())
-          .mustBeOk();
+    lab.blank("k8s-node6");
+    long before = overTheLink(lab);
+    new Kubegraft(lab, state)
+        .run("apply", "--yes", "-i", LabInventories.write(folder, "k8s-node6").toString())
+        .mustBeOk();
 
-      lab.assertInService("k8s-node6");
-      assertThat(overTheLink(lab) - before).isLessThan(HARDLY_ANYTHING);
-    } finally {
-      lab.usual();
-    }
+    lab.assertInService("k8s-node6");
+    assertThat(overTheLink(lab) - before).isLessThan(HARDLY_ANYTHING);
   }
 
   private static long overTheLink(Lab lab) {

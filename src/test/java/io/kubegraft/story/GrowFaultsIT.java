@@ -9,11 +9,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Growing etcd first and control planes after it, with everything going wrong on the way.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 15, covers = "graft/etcd/|Guard|Watch")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowFaultsIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
@@ -203,6 +202,5 @@ class GrowFaultsIT {
     cluster.assertProxiesLeadTo(THREE, "k8s-node4", "k8s-node5");
     cluster.assertEtcdOn("k8s-node1", "k8s-node2", "k8s-node3");
     assertThat(lab.tokensOfOurs()).isEmpty();
-    lab.anew();
   }
 }

@@ -8,12 +8,11 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The operator's own way: a worker, then two control planes, then two etcd members, one inventory
 /// edit at a time.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 9, covers = "graft/controlplane/|plan/controlplane/|plan/etcd/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowInStepsIT {
   private static final List<String> CONTROL_PLANES = List.of("k8s-node1", "k8s-node2", "k8s-node3");
@@ -159,7 +158,6 @@ class GrowInStepsIT {
     Kubegraft.Watched again = new Kubegraft(lab, state).apply(0, "-i", "examples/4-add-etcd.ini");
 
     assertThat(again.ended().out()).contains("No changes");
-    lab.anew();
   }
 
   /// The same configuration byte for byte, and every server reads what the first has encrypted.

@@ -4,25 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Control planes and etcd grow from one to three, ended without warning at many moments, and begun
 /// again each time from another state folder.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 8, covers = "JoinControlPlaneNode|BegunJoin|ApiServerUpdate|Learner|Grafting")
 class KilledEverywhereIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
   private static final List<String> NEW = List.of("k8s-node2", "k8s-node3");
 
   @TempDir Path state;
   @TempDir Path folder;
-
-  @AfterEach
-  void asItWas(Lab lab) {
-    lab.anew();
-  }
 
   @Test
   void whereverItIsKilledTheNextRunGoesOnAndClientsAreServedAllTheWhile(

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,9 +15,9 @@ import java.util.Set;
 /// right after it. The next run is started from another state folder, as from another machine, and
 /// goes on.
 ///
-/// All moments of a story take long, so each day has its own {@link #OF_EACH}th part of them. What
-/// was chosen is printed; `-Dkubegraft.kills=N` chooses the same again, `-Dkubegraft.kills=all`
-/// all.
+/// All moments of a story take long, so each commit has its own {@link #OF_EACH}th part of them.
+/// What was chosen is printed; `-Dkubegraft.kills=N` chooses the same again,
+/// `-Dkubegraft.kills=all` all.
 final class Kills {
   private static final String PROPERTY = "kubegraft.kills";
   private static final int OF_EACH = 7;
@@ -39,8 +37,8 @@ final class Kills {
   Kills(Kubegraft here, Kubegraft there) {
     this.here = here;
     this.there = there;
-    String today = Long.toString(LocalDate.now(ZoneOffset.UTC).toEpochDay());
-    this.seed = System.getProperty(PROPERTY, today);
+    this.seed =
+        System.getProperty(PROPERTY, Long.toString(Commit.in(LocalProgram.CHECKOUT).seed()));
     this.all = seed.equals("all");
     this.random = new Random(all ? 0 : Long.parseLong(seed));
     this.first = random.nextInt(OF_EACH);

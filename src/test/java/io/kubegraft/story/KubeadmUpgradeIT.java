@@ -6,10 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A cluster of a plain `kubeadm init`: programs from packages, and etcd in pods.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 55, covers = "MemberUpgrade|PodProgram|KubeProxy|ControlPlaneUpgrade")
 class KubeadmUpgradeIT extends UpgradeWithEtcd {
   private static final String IMAGE = "-ojsonpath={..image}";
 

@@ -35,6 +35,7 @@ final class Kubegraft {
   Kubegraft(Lab lab, Path state) {
     this.lab = lab;
     this.state = state;
+    lab.states().add(state);
     environment.put("XDG_STATE_HOME", state.toString());
     environment.put("KUBEGRAFT_NO_BUILD", "1");
     environment.put("NO_COLOR", "1");
@@ -105,6 +106,21 @@ final class Kubegraft {
     Watched watched = watched(all.toArray(String[]::new));
     assertThat(watched.ended().exit()).as("%s", watched.ended()).isEqualTo(exit);
     return watched;
+  }
+
+  /// From the lab's start to three control planes, three members of etcd and three workers.
+  void growToThreeOfEach() {
+    lab.anew();
+    apply(0, "-i", "examples/4-add-etcd.ini");
+  }
+
+  /// As soon as the member on this host has noticed that the others are gone.
+  void recover(String host, String inventory) {
+    Lab.until(
+        "a way to recover",
+        Duration.ofSeconds(90),
+        () -> run("recover", "--plan", "-i", inventory).exit() == 0);
+    run("recover", "--confirm", host, "-i", inventory).mustBeOk();
   }
 
   /// Starts a run and ends it without warning once its journal tells that such a step is at `text`.

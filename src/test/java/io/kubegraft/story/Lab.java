@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.awaitility.Awaitility;
@@ -21,17 +22,26 @@ final class Lab {
 
   private static final String PROGRAM = "lab/lab";
 
+  /// A cluster or a release is built when it is first needed.
+  private static final Duration BUILD = Duration.ofMinutes(60);
+
   /// Blank hosts that a story has worked on since they were reset.
   private final Set<String> used = new HashSet<>();
 
   private final Set<String> off = new HashSet<>();
-  private final boolean wasUp;
+  private final Set<Path> states = new HashSet<>();
+  private final boolean wasUp =
+      LocalProgram.run(List.of(PROGRAM, "status")).out().contains("k8s-node1 10.");
 
-  private boolean ofKubeadm;
+  /// The options of `lab up`; empty until a story has used the lab.
+  private Optional<List<String>> started = Optional.empty();
 
-  private Lab(boolean wasUp) {
-    this.wasUp = wasUp;
-  }
+  /// Whether the story that runs changes more than blank hosts.
+  private boolean changed;
+
+  /// Whether an earlier story has. The lab is reset when it is used next, not before: so the logs
+  /// of a failure are still there, and no reset is wasted on a story that needs another cluster.
+  private boolean stale = true;
 
   /// Why this machine can host no lab; empty if it can.
   static String reasonsAgainst() {
@@ -39,23 +49,43 @@ final class Lab {
     return doctor.exit() == 0 ? "" : doctor.said().strip();
   }
 
-  /// At its start, whatever was there before.
-  static Lab atItsStart() {
-    boolean wasUp = LocalProgram.run(List.of(PROGRAM, "status")).out().contains("k8s-node1 10.");
-    LocalProgram.run(List.of(PROGRAM, wasUp ? "reset" : "up")).mustBeOk();
-    return new Lab(wasUp);
+  /// Ended, unless somebody had it up before: then it stays as the last story has left it.
+  void leave() {
+    if (!wasUp) {
+      LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+    }
   }
 
-  /// As it was found: ended, unless somebody had it up before.
-  void leave() {
-    LocalProgram.run(List.of(PROGRAM, wasUp ? "reset" : "down")).mustBeOk();
+  /// kubegraft's state folders in the story that runs.
+  Set<Path> states() {
+    return states;
+  }
+
+  void endStory(boolean failed) {
+    stale |= changed || failed;
+    changed = false;
+    states.clear();
+  }
+
+  /// For a story that begins with blank hosts, and changes the others, too.
+  void resetAfterwards() {
+    changed = true;
+  }
+
+  /// The lab's program, once the lab is as a story expects it.
+  private String program() {
+    if (stale) {
+      up(List.of());
+    }
+    return PROGRAM;
   }
 
   /// Blank hosts for a story: reset if an earlier one worked on them, and no nodes of the cluster.
   void blank(String... hosts) {
+    String program = program();
     for (String host : List.copyOf(used)) {
       kubectl("delete", "node", host, "--ignore-not-found");
-      LocalProgram.run(List.of(PROGRAM, "reset", host)).mustBeOk();
+      LocalProgram.run(List.of(program, "reset", host)).mustBeOk();
       off.remove(host);
       used.remove(host);
     }
@@ -65,19 +95,19 @@ final class Lab {
   /// One more host for the story, blank, and of another kind than the lab's plain ones.
   void flavour(String host, String flavour) {
     used.add(host);
-    LocalProgram.run(List.of(PROGRAM, "reset", host, "--as", flavour)).mustBeOk();
+    LocalProgram.run(List.of(program(), "reset", host, "--as", flavour)).mustBeOk();
   }
 
   /// Another machine in the place of one that is lost: blank, and on.
   void replace(String host) {
-    LocalProgram.run(List.of(PROGRAM, "reset", host)).mustBeOk();
+    LocalProgram.run(List.of(program(), "reset", host)).mustBeOk();
     off.remove(host);
   }
 
   /// Another Kubernetes, for an upgrade; the first time it is built.
   void release(String minor, Path folder) {
     LocalProgram.start(List.of(PROGRAM, "release", minor, folder.toString()), Map.of())
-        .await(Duration.ofMinutes(40))
+        .await(BUILD)
         .mustBeOk();
   }
 
@@ -93,49 +123,37 @@ final class Lab {
 
   /// Every node can run the lab's workloads.
   void spreadImages() {
-    LocalProgram.run(List.of(PROGRAM, "images")).mustBeOk();
+    LocalProgram.run(List.of(program(), "images")).mustBeOk();
   }
 
-  /// The whole cluster as it was at the start: for stories that change its control planes or etcd,
-  /// and for whoever comes after them.
+  /// The whole cluster as it was at the start: for stories that change its control planes or etcd.
   void anew() {
-    LocalProgram.run(List.of(PROGRAM, "reset")).mustBeOk();
-    used.clear();
-    off.clear();
+    begin();
   }
 
   /// The whole cluster as at the start, with kubegraft on a slow link of its own to it.
   void far() {
-    up("--far");
+    begin("--far");
   }
 
   /// Another starting cluster, as somebody makes one by hand: `kubeadm init`, and packages.
   void ofKubeadm() {
-    up("--made-by", "kubeadm");
-    ofKubeadm = true;
+    begin("--made-by", "kubeadm");
   }
 
   /// The same behind a virtual address of its control planes.
   void behindKeepalived() {
-    up("--made-by", "kubeadm-keepalived");
-    ofKubeadm = true;
+    begin("--made-by", "kubeadm-keepalived");
   }
 
   /// Another starting cluster, of an older Kubernetes.
   void ofEra(String minor, boolean byKubeadm) {
-    up("--kubernetes", minor, "--made-by", byKubeadm ? "kubeadm" : "kubespray");
-    ofKubeadm = byKubeadm;
+    begin("--kubernetes", minor, "--made-by", byKubeadm ? "kubeadm" : "kubespray");
   }
 
-  /// Another starting cluster, at a site; the first time it is built.
+  /// Another starting cluster, at a site.
   void site() {
-    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
-    LocalProgram.start(List.of(PROGRAM, "up", "--site"), Map.of())
-        .await(Duration.ofMinutes(40))
-        .mustBeOk();
-    used.clear();
-    off.clear();
-    ofKubeadm = false;
+    begin("--site");
   }
 
   /// Every request that the site's proxy got since the lab was started.
@@ -145,28 +163,34 @@ final class Lab {
         .mustBeOk();
   }
 
-  /// The usual one again, and near.
-  void usual() {
-    up();
-    ofKubeadm = false;
+  private void begin(String... options) {
+    up(List.of(options));
+    changed = true;
   }
 
-  private void up(String... how) {
-    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
-    List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
-    up.addAll(List.of(how));
-    LocalProgram.run(up).mustBeOk();
+  private void up(List<String> options) {
+    if (started.equals(Optional.of(options))) {
+      LocalProgram.run(List.of(PROGRAM, "reset")).mustBeOk();
+    } else {
+      started = Optional.empty();
+      LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+      List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
+      up.addAll(options);
+      LocalProgram.start(up, Map.of()).await(BUILD).mustBeOk();
+      started = Optional.of(options);
+    }
+    stale = false;
     used.clear();
     off.clear();
   }
 
   boolean isOfKubeadm() {
-    return ofKubeadm;
+    return started.orElse(List.of()).stream().anyMatch(option -> option.startsWith("kubeadm"));
   }
 
   /// On a host, as root, past its sshd.
   LocalProgram.Ended sh(String host, String script) {
-    return LocalProgram.run(List.of(PROGRAM, "sh", host, "sh", "-c", script));
+    return LocalProgram.run(List.of(program(), "sh", host, "sh", "-c", script));
   }
 
   /// The same, and it must end well.
@@ -177,14 +201,15 @@ final class Lab {
   /// The same, started and not waited for, with arguments of its own.
   LocalProgram.Running start(String host, String script, String arguments) {
     return LocalProgram.start(
-        List.of(PROGRAM, "sh", host, "sh", "-c", "set -- " + arguments + "\n" + script), Map.of());
+        List.of(program(), "sh", host, "sh", "-c", "set -- " + arguments + "\n" + script),
+        Map.of());
   }
 
   String kubectl(String... words) {
     List<String> command =
         new ArrayList<>(
             List.of(
-                PROGRAM,
+                program(),
                 "sh",
                 CONTROL_PLANE,
                 "kubectl",
@@ -198,7 +223,7 @@ final class Lab {
 
   /// In the lab's network, with its keys and names.
   LocalProgram.Running in(Map<String, String> environment, List<String> command) {
-    List<String> words = new ArrayList<>(List.of(PROGRAM, "in", "--"));
+    List<String> words = new ArrayList<>(List.of(program(), "in", "--"));
     words.addAll(command);
     return LocalProgram.start(words, environment);
   }
@@ -215,17 +240,17 @@ final class Lab {
                 "-c",
                 ("%1$s sh %2$s ctr -n k8s.io images export %3$s--platform linux/amd64 - %4$s"
                         + " | %1$s sh %5$s ctr -n k8s.io images import --platform linux/amd64 -")
-                    .formatted(PROGRAM, from, local, image, to)))
+                    .formatted(program(), from, local, image, to)))
         .mustBeOk();
   }
 
   void off(String host) {
-    LocalProgram.run(List.of(PROGRAM, "off", host)).mustBeOk();
+    LocalProgram.run(List.of(program(), "off", host)).mustBeOk();
     off.add(host);
   }
 
   void on(String host) {
-    LocalProgram.run(List.of(PROGRAM, "on", host)).mustBeOk();
+    LocalProgram.run(List.of(program(), "on", host)).mustBeOk();
     off.remove(host);
   }
 

@@ -83,7 +83,6 @@ final class LeavingWorkers {
     assertThat(remove(lab, "k8s-node4").mustBeOk().replaceAll("\\s+", " "))
         .contains("removed without the plugin", "default/shipper-", "no answer in time");
     assertClean(lab, "k8s-node4");
-    lab.anew();
   }
 
   private LocalProgram.Ended remove(Lab lab, String... more) {

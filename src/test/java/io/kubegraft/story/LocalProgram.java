@@ -2,6 +2,7 @@ package io.kubegraft.story;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -120,7 +121,8 @@ final class LocalProgram {
 
   static String read(Path file) {
     try {
-      return Files.readString(file);
+      // A host's log may have any bytes.
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

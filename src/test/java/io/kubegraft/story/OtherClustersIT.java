@@ -7,11 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clusters unlike the lab's usual one: of a single node, and of a plain `kubeadm init`.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 22, covers = "FirstWorker|Stacked|Endpoint|LocalProxy")
 class OtherClustersIT {
   private static final String BUSYBOX = "docker.io/library/busybox:1.35";
   private static final String POD =
@@ -42,95 +41,88 @@ class OtherClustersIT {
                 "sed -n 's/^ *image: *//p' /etc/kubernetes/manifests/nginx-proxy.yml | tr -d '\"'")
             .strip();
     lab.bringImage(proxy, "k8s-node4", Lab.CONTROL_PLANE);
-    try {
-      for (String worker : List.of("k8s-node4", "k8s-node5")) {
-        lab.off(worker);
-        lab.kubectl("delete", "node", worker);
-      }
-      Kubegraft kubegraft = new Kubegraft(lab, state);
-
-      Kubegraft.Watched first = kubegraft.apply(0, "-i", inventory("k8s-node6"));
-
-      assertThat(first.opened()).containsExactly("k8s-node1", "k8s-node6");
-      lab.assertInService("k8s-node6");
-      assertThat(lab.must("k8s-node6", "crictl ps -q --name nginx-proxy")).isNotBlank();
-      assertThat(lab.must("k8s-node6", "ls /etc/kubernetes/manifests"))
-          .isEqualTo("nginx-proxy.yml\n");
-      aPodReachesTheApi(lab);
-
-      Kubegraft.Watched second = kubegraft.apply(0, "-i", inventory("k8s-node2", "k8s-node6"));
-
-      assertThat(second.opened()).containsExactly("k8s-node1", "k8s-node2", "k8s-node6");
-      lab.assertInService("k8s-node2");
-      String conf = "cat /etc/nginx/nginx.conf /etc/kubernetes/manifests/nginx-proxy.yml";
-      assertThat(lab.must("k8s-node2", conf)).isEqualTo(lab.must("k8s-node6", conf));
-      assertThat(kubegraft.run("status", "--deep", "-i", inventory("k8s-node2", "k8s-node6")).out())
-          .containsPattern("API: +healthy");
-    } finally {
-      lab.anew();
+    lab.resetAfterwards();
+    for (String worker : List.of("k8s-node4", "k8s-node5")) {
+      lab.off(worker);
+      lab.kubectl("delete", "node", worker);
     }
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+
+    Kubegraft.Watched first = kubegraft.apply(0, "-i", inventory("k8s-node6"));
+
+    assertThat(first.opened()).containsExactly("k8s-node1", "k8s-node6");
+    lab.assertInService("k8s-node6");
+    assertThat(lab.must("k8s-node6", "crictl ps -q --name nginx-proxy")).isNotBlank();
+    assertThat(lab.must("k8s-node6", "ls /etc/kubernetes/manifests"))
+        .isEqualTo("nginx-proxy.yml\n");
+    aPodReachesTheApi(lab);
+
+    Kubegraft.Watched second = kubegraft.apply(0, "-i", inventory("k8s-node2", "k8s-node6"));
+
+    assertThat(second.opened()).containsExactly("k8s-node1", "k8s-node2", "k8s-node6");
+    lab.assertInService("k8s-node2");
+    String conf = "cat /etc/nginx/nginx.conf /etc/kubernetes/manifests/nginx-proxy.yml";
+    assertThat(lab.must("k8s-node2", conf)).isEqualTo(lab.must("k8s-node6", conf));
+    assertThat(kubegraft.run("status", "--deep", "-i", inventory("k8s-node2", "k8s-node6")).out())
+        .containsPattern("API: +healthy");
   }
 
   /// Its programs are from packages, and etcd runs in a pod.
   @Test
   void aWorkerJoinsAClusterOfAPlainKubeadmInitAndLeaves(Lab lab) {
     lab.ofKubeadm();
-    try {
-      lab.blank("k8s-node6");
-      Kubegraft kubegraft = new Kubegraft(lab, state);
-      Path written = folder.resolve("written.ini");
-      LocalProgram.write(written, kubegraft.run("inventory", "10.200.70.11").mustBeOk());
-      LocalProgram.Ended asItIs =
-          kubegraft.run("plan", "--detailed-exitcode", "-i", written.toString());
-      assertThat(asItIs.exit()).as("%s", asItIs).isZero();
+    lab.blank("k8s-node6");
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    Path written = folder.resolve("written.ini");
+    LocalProgram.write(written, kubegraft.run("inventory", "10.200.70.11").mustBeOk());
+    LocalProgram.Ended asItIs =
+        kubegraft.run("plan", "--detailed-exitcode", "-i", written.toString());
+    assertThat(asItIs.exit()).as("%s", asItIs).isZero();
 
-      for (String donor : List.of("k8s-node4", "k8s-node5")) {
-        lab.must(
-            donor,
-            """
-            sed -i 's/="/&--max-pods=77 --node-ip=%s /' /var/lib/kubelet/kubeadm-flags.env
-            mkdir -p /etc/kubernetes/patches
-            echo 'podPidsLimit: 4242' >/etc/kubernetes/patches/kubeletconfiguration.yaml
-            """
-                .formatted(LabInventories.address(donor)));
-      }
-      String inventory = LabInventories.write(folder, "k8s-node6").toString();
-      kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
-
-      assertThat(lab.ready("k8s-node6")).isEqualTo("True");
-      assertThat(lab.taints("k8s-node6")).isEmpty();
-      assertThat(lab.must("k8s-node6", "pgrep -a kubelet; cat /var/lib/kubelet/config.yaml"))
-          .contains("--max-pods=77 --node-ip=10.200.70.16", "podPidsLimit: 4242");
-      assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
-          .contains("server: https://10.200.70.11:6443");
-      LocalProgram.Ended again = kubegraft.run("plan", "--detailed-exitcode", "-i", inventory);
-      assertThat(again.exit()).as("%s", again).isZero();
-      LocalProgram.Ended status = kubegraft.run("status", "-i", inventory);
-      assertThat(status.exit()).as("%s", status).isZero();
-      assertThat(status.oneLine()).contains("`kubegraft endpoint` sets one");
-
-      String[] endpoint = {"endpoint", "k8s-api.local:6443", "--local-proxy", "-i", inventory};
-      LocalProgram.Ended led = kubegraft.run(with(endpoint, "--yes"));
-      assertThat(led.exit()).as("%s", led).isZero();
-      LocalProgram.Ended rest = kubegraft.run(with(endpoint, "--plan", "--detailed-exitcode"));
-      assertThat(rest.exit()).as("%s", rest).isZero();
-
-      kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
-      kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
-
-      assertThat(lab.ready("k8s-node6")).isEqualTo("True");
-      assertThat(lab.must("k8s-node6", "getent ahostsv4 k8s-api.local")).startsWith("127.0.0.1 ");
-      assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
-          .contains("server: https://k8s-api.local:6443");
-
-      kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
-
-      assertThat(lab.nodes()).doesNotContain("k8s-node6");
-      assertThat(lab.must("k8s-node6", "systemctl is-active kubelet || true"))
-          .doesNotStartWith("active");
-    } finally {
-      lab.usual();
+    for (String donor : List.of("k8s-node4", "k8s-node5")) {
+      lab.must(
+          donor,
+          """
+          sed -i 's/="/&--max-pods=77 --node-ip=%s /' /var/lib/kubelet/kubeadm-flags.env
+          mkdir -p /etc/kubernetes/patches
+          echo 'podPidsLimit: 4242' >/etc/kubernetes/patches/kubeletconfiguration.yaml
+          """
+              .formatted(LabInventories.address(donor)));
     }
+    String inventory = LabInventories.write(folder, "k8s-node6").toString();
+    kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
+
+    assertThat(lab.ready("k8s-node6")).isEqualTo("True");
+    assertThat(lab.taints("k8s-node6")).isEmpty();
+    assertThat(lab.must("k8s-node6", "pgrep -a kubelet; cat /var/lib/kubelet/config.yaml"))
+        .contains("--max-pods=77 --node-ip=10.200.70.16", "podPidsLimit: 4242");
+    assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
+        .contains("server: https://10.200.70.11:6443");
+    LocalProgram.Ended again = kubegraft.run("plan", "--detailed-exitcode", "-i", inventory);
+    assertThat(again.exit()).as("%s", again).isZero();
+    LocalProgram.Ended status = kubegraft.run("status", "-i", inventory);
+    assertThat(status.exit()).as("%s", status).isZero();
+    assertThat(status.oneLine()).contains("`kubegraft endpoint` sets one");
+
+    String[] endpoint = {"endpoint", "k8s-api.local:6443", "--local-proxy", "-i", inventory};
+    LocalProgram.Ended led = kubegraft.run(with(endpoint, "--yes"));
+    assertThat(led.exit()).as("%s", led).isZero();
+    LocalProgram.Ended rest = kubegraft.run(with(endpoint, "--plan", "--detailed-exitcode"));
+    assertThat(rest.exit()).as("%s", rest).isZero();
+
+    kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
+    kubegraft.run("apply", "--yes", "-i", inventory).mustBeOk();
+
+    assertThat(lab.ready("k8s-node6")).isEqualTo("True");
+    assertThat(lab.must("k8s-node6", "getent ahostsv4 k8s-api.local")).startsWith("127.0.0.1 ");
+    assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
+        .contains("server: https://k8s-api.local:6443");
+
+    kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
+
+    assertThat(lab.nodes()).doesNotContain("k8s-node6");
+    assertThat(lab.must("k8s-node6", "systemctl is-active kubelet || true"))
+        .doesNotStartWith("active");
   }
 
   /// etcd runs in a pod beside each API server, and nothing stands in front of the API.
@@ -138,45 +130,41 @@ class OtherClustersIT {
   void aPlainKubeadmInitGrowsToThreeControlPlanesAndBackWithoutItsFirst(
       Lab lab, @TempDir Path other) {
     lab.ofKubeadm();
-    try {
-      Kubegraft kubegraft = new Kubegraft(lab, state);
-      Kubegraft elsewhere = new Kubegraft(lab, other);
-      String three = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3");
-      itGetsAnEndpoint(lab, kubegraft, elsewhere, three);
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    Kubegraft elsewhere = new Kubegraft(lab, other);
+    String three = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3");
+    itGetsAnEndpoint(lab, kubegraft, elsewhere, three);
 
-      try (Oracle _ = new Oracle(lab)) {
-        new Kills(kubegraft, elsewhere).until("apply", "--yes", "-i", three);
-      }
-      assertWhole(kubegraft, three);
-
-      String four = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6");
-      String[] replace = {"replace", "k8s-node1", "k8s-node6", "--yes", "-i", four};
-      assertThat(kubegraft.run(replace).oneLine())
-          .contains("leads to 10.200.70.11, which is removed");
-      nameLeadsTo(lab, "10.200.70.12");
-      try (Oracle _ = new Oracle(lab)) {
-        new Kills(kubegraft, elsewhere).until(replace);
-      }
-      assertThat(lab.must("k8s-node1", "ls -A /etc/kubernetes /var/lib/etcd 2>/dev/null || true"))
-          .doesNotContain("manifests", "member");
-      String others = controlPlanes("k8s-node2", "k8s-node3", "k8s-node6");
-      assertWhole(kubegraft, others);
-
-      new Kills(kubegraft, elsewhere)
-          .until("remove", "k8s-node3", "k8s-node6", "--yes", "-i", others);
-      assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
-          .isEqualTo("node/k8s-node2\nnode/k8s-node4\nnode/k8s-node5\n");
-
-      String two = controlPlanes("k8s-node2", "k8s-node3");
-      aJoinThatFailsIsTakenBackAndForeignCertificatesAreNotUsed(lab, kubegraft, two);
-
-      // Of two members neither may fail.
-      lab.off("k8s-node3");
-      kubegraft.run("recover", "--confirm", "k8s-node2", "-i", two).mustBeOk();
-      assertThat(lab.must("k8s-node2", "kubectl get nodes -o name")).contains("node/k8s-node5");
-    } finally {
-      lab.usual();
+    try (Oracle _ = new Oracle(lab)) {
+      new Kills(kubegraft, elsewhere).until("apply", "--yes", "-i", three);
     }
+    assertWhole(kubegraft, three);
+
+    String four = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6");
+    String[] replace = {"replace", "k8s-node1", "k8s-node6", "--yes", "-i", four};
+    assertThat(kubegraft.run(replace).oneLine())
+        .contains("leads to 10.200.70.11, which is removed");
+    nameLeadsTo(lab, "10.200.70.12");
+    try (Oracle _ = new Oracle(lab)) {
+      new Kills(kubegraft, elsewhere).until(replace);
+    }
+    assertThat(lab.must("k8s-node1", "ls -A /etc/kubernetes /var/lib/etcd 2>/dev/null || true"))
+        .doesNotContain("manifests", "member");
+    String others = controlPlanes("k8s-node2", "k8s-node3", "k8s-node6");
+    assertWhole(kubegraft, others);
+
+    new Kills(kubegraft, elsewhere)
+        .until("remove", "k8s-node3", "k8s-node6", "--yes", "-i", others);
+    assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
+        .isEqualTo("node/k8s-node2\nnode/k8s-node4\nnode/k8s-node5\n");
+
+    String two = controlPlanes("k8s-node2", "k8s-node3");
+    aJoinThatFailsIsTakenBackAndForeignCertificatesAreNotUsed(lab, kubegraft, two);
+
+    // Of two members neither may fail.
+    lab.off("k8s-node3");
+    kubegraft.run("recover", "--confirm", "k8s-node2", "-i", two).mustBeOk();
+    assertThat(lab.must("k8s-node2", "kubectl get nodes -o name")).contains("node/k8s-node5");
   }
 
   private static void itGetsAnEndpoint(

@@ -9,12 +9,11 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts take the place of others: of the first control plane while it is well, and of one that is
 /// dead, under its old name.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 14, covers = "Replac[ei]|JoinedPlans|PredictedState")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplaceIT {
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");
@@ -62,7 +61,6 @@ class ReplaceIT {
     assertServing(lab, "k8s-node2", "k8s-node3", "k8s-node6");
     assertThat(new Kubegraft(lab, state).run("plan", "--detailed-exitcode", "-i", left).exit())
         .isEqualTo(0);
-    lab.anew();
   }
 
   private static void assertServing(Lab lab, String... hosts) {

@@ -7,12 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Workers that a site has added things to, and a new host without a name whose packages lie behind
 /// a proxy: what its siblings have, it gets, or the plan names it.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 4, covers = "Sibling|/site.sh|/contents.sh|Brought")
 class SiblingsIT {
   private static final String NODE = "k8s-node6";
   private static final String PASSWORD = "pr0xy-pa55";
@@ -75,7 +74,7 @@ class SiblingsIT {
 
   @AfterEach
   void others(Lab lab) {
-    lab.anew();
+    lab.resetAfterwards();
   }
 
   @Test

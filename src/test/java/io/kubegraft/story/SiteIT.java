@@ -6,24 +6,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster's life at a site (`lab/lab up --site`): it grows, is upgraded, has its first control
 /// plane replaced, and shrinks. Every new node must be as good as the first ones. With
 /// `-Dkubegraft.conformance=true`, Kubernetes' own tests judge before and after the growth.
-@EnabledIfSystemProperty(
-    named = "kubegraft.stories",
-    matches = "all",
-    disabledReason = "the site takes long to build: -Dkubegraft.stories=all")
-@ExtendWith(OnLab.class)
+@Story(minutes = 60, covers = "HostDns|PodProxies|Registries|/site.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";
@@ -42,11 +35,6 @@ class SiteIT {
   static void site(Lab lab) {
     lab.site();
     lab.kubectl("create", "secret", "generic", "before", "--from-literal=word=written-before");
-  }
-
-  @AfterAll
-  static void usual(Lab lab) {
-    lab.usual();
   }
 
   @Test

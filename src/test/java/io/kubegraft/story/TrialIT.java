@@ -9,12 +9,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The switch between the hosts loses packets, and the cluster refuses pods: what the trial of a
 /// new node says, and `verify`.
-@ExtendWith(OnLab.class)
+@Story(minutes = 5, covers = "/trial/|Verifying")
 class TrialIT {
   private static final String START = "examples/1-start.ini";
   private static final String GROWN = "examples/2-add-worker.ini";

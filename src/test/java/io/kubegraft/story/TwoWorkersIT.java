@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Several at once: side by side, and none waits for another's trouble.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 7, covers = "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches")
 class TwoWorkersIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A new machine as people have them: images belong on a data disk, its package manager is busy
 /// with its own updates, it doesn't know its own name, nobody logs in as root, and it knows
 /// operators by the certificates of a CA alone.
-@ExtendWith({Rotating.class, OnLab.class})
+@Story(minutes = 3, covers = "PackageLock|OwnName|Storage")
 class UnlikeMachinesIT {
   private static final String NODE = "k8s-node6";
 

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ abstract class UpgradeWithEtcd {
 
   @BeforeAll
   static void release(Lab lab) {
-    // The first time this builds the older one, with more patience than `up` gets.
     lab.release(FROM, releases);
     lab.release("1.35", releases);
     LocalProgram.run(
@@ -38,11 +36,6 @@ abstract class UpgradeWithEtcd {
                 releases.toString(),
                 mirror.toString()))
         .mustBeOk();
-  }
-
-  @AfterAll
-  static void usual(Lab lab) {
-    lab.usual();
   }
 
   interface Served extends AutoCloseable {

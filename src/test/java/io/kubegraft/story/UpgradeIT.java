@@ -14,9 +14,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three control planes and three workers get the next minor version of Kubernetes, while kubegraft
-/// is ended without warning and clients go on asking. For whoever has grown such a cluster.
+/// is ended without warning and clients go on asking.
+@Story(minutes = 25, covers = "Upgrade|plan/upgrade/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class Upgraded {
+class UpgradeIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
   private static final String MINOR = "1.36";
 
@@ -54,7 +55,8 @@ abstract class Upgraded {
   @TempDir static Path releases;
 
   @BeforeAll
-  static void release(Lab lab) {
+  static void grow(Lab lab, @TempDir Path state) {
+    new Kubegraft(lab, state).growToThreeOfEach();
     lab.release(MINOR, releases);
     lab.spreadImages();
   }

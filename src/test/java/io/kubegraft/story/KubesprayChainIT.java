@@ -7,26 +7,23 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// From the starting cluster to three control planes, three etcd members and three workers in one
-/// apply.
-@ExtendWith(OnLab.class)
+/// The life of a cluster of Kubespray: each command once, without faults. It grows to three control
+/// planes, three etcd members and three workers, and is upgraded when it is small again.
+@Story(minutes = 12)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
-class GrowAllAtOnceIT {
+class KubesprayChainIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
+  private static final List<String> REPLACED = List.of("k8s-node2", "k8s-node3", "k8s-node6");
 
   @TempDir static Path state;
 
@@ -46,7 +43,8 @@ class GrowAllAtOnceIT {
             List.of("k8s-node2", "k8s-node3", "k8s-node1"),
             List.of("k8s-node6", "k8s-node5", "k8s-node4")));
 
-    LocalProgram.Ended plan = kubegraft.run("plan", "-o", "json", "-i", INVENTORY);
+    LocalProgram.Ended plan =
+        kubegraft.run("plan", "-o", "json", "-i", INVENTORY, "--out", saved());
     LocalProgram.Ended other = kubegraft.run("plan", "-o", "json", "-i", newcomersFirst.toString());
 
     assertThat(plan.exit()).as("%s", plan).isEqualTo(0);
@@ -57,6 +55,10 @@ class GrowAllAtOnceIT {
         .hasSize(2);
     assertThat(Kubegraft.json(plan.out()).path("refusals")).isEmpty();
     assertThat(Kubegraft.json(plan.out()).path("leftOut")).isEmpty();
+  }
+
+  private static String saved() {
+    return state.resolve("plan.json").toString();
   }
 
   private static JsonNode withoutNotes(LocalProgram.Ended plan) {
@@ -73,7 +75,7 @@ class GrowAllAtOnceIT {
             "cat /etc/kubernetes/ssl/ca.crt /etc/ssl/etcd/ssl/ca.pem"
                 + " /etc/kubernetes/ssl/front-proxy-ca.crt");
 
-    Kubegraft.Watched apply = kubegraft.apply(0, "-i", INVENTORY);
+    Kubegraft.Watched apply = kubegraft.apply(0, saved());
     report = apply.ended().out();
 
     assertThat(apply.opened()).containsExactlyElementsOf(kubegraft.plannedToOpen());
@@ -137,23 +139,77 @@ class GrowAllAtOnceIT {
     assertThat(again.ended().out()).contains("No changes");
   }
 
-  @Nested
-  @ExtendWith(Rotating.class)
-  @Order(0)
-  class ThenOneIsDown extends OneDown {}
+  @Test
+  @Order(6)
+  void theCommandsThatOnlyLookShowIt(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
 
-  @Nested
-  @ExtendWith(Rotating.class)
-  @Order(1)
-  class ThenTheQuorumIsLost extends QuorumLost {}
+    assertThat(kubegraft.run("status", "--deep", "-i", INVENTORY).mustBeOk())
+        .contains("3 of 3 voters are up")
+        .containsPattern("Drift: +none found");
+    assertThat(kubegraft.run("check", "k8s-node6", "-i", INVENTORY).mustBeOk())
+        .contains("of this cluster");
+    assertThat(kubegraft.run("verify", "k8s-node6", "-i", INVENTORY).mustBeOk())
+        .contains("k8s-node6");
+    assertThat(kubegraft.run("diagram", "-i", INVENTORY).mustBeOk()).contains("k8s-node3");
+    assertThat(kubegraft.run("runs").mustBeOk())
+        .contains(kubegraft.lastRun().getFileName().toString());
+  }
 
-  @Nested
-  @ExtendWith(Rotating.class)
-  @Order(2)
-  class ThenItIsUpgraded extends Upgraded {}
+  @Test
+  @Order(7)
+  void twoWorkersLeaveAndOneOfThemReplacesTheFirstControlPlane(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+    lab.spreadImages();
+    kubegraft.run("remove", "k8s-node5", "k8s-node6", "--yes", "-i", INVENTORY).mustBeOk();
+    assertThat(lab.nodes()).doesNotContain("k8s-node5", "k8s-node6");
 
-  @Nested
-  @ExtendWith(Rotating.class)
-  @Order(3)
-  class ThenItShrinks extends Shrunk {}
+    String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
+    kubegraft.watched("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four).ended().mustBeOk();
+
+    GrownCluster cluster = new GrownCluster(lab);
+    cluster.assertEtcdOn(REPLACED.toArray(String[]::new));
+    cluster.assertControlPlanesOn(REPLACED, REPLACED);
+    cluster.assertProxiesLeadTo(REPLACED, "k8s-node4");
+    lab.must("k8s-node1", "! pgrep -x 'etcd|kube-apiserver' && test ! -e /var/lib/etcd/member");
+    kubegraft.run("plan", "--detailed-exitcode", "-i", inventory(REPLACED)).mustBeOk();
+  }
+
+  @Test
+  @Order(8)
+  void twoOfThreeAreLostAndTheThirdGoesOnWithAllData(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = inventory(REPLACED);
+    lab.off("k8s-node3");
+    lab.off("k8s-node6");
+
+    kubegraft.recover("k8s-node2", inventory);
+
+    assertThat(new GrownCluster(lab).members("k8s-node2")).hasSize(1);
+    assertThat(lab.must("k8s-node2", "kubectl get configmap stored -o jsonpath={.data.written}"))
+        .isEqualTo("before");
+    Lab.until(
+        "the cluster has noticed that they are gone",
+        Duration.ofMinutes(4),
+        () -> !lab.must("k8s-node2", "kubectl get nodes k8s-node3 k8s-node6").contains(" Ready "));
+    kubegraft
+        .run("remove", "k8s-node3", "k8s-node6", "--offline", "--yes", "-i", inventory)
+        .mustBeOk();
+    assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
+        .isEqualTo("node/k8s-node2\nnode/k8s-node4\n");
+  }
+
+  @Test
+  @Order(9)
+  void whatIsLeftIsUpgraded(Lab lab, @TempDir Path releases) {
+    new NextMinor(lab, state, releases).upgrade(inventory(List.of("k8s-node2")), "k8s-node2");
+  }
+
+  private static String inventory(List<String> controlPlanes) {
+    Path file = state.resolve(controlPlanes.size() + ".ini");
+    LocalProgram.write(
+        file, LabInventories.grown(controlPlanes, controlPlanes, List.of("k8s-node4")));
+    return file.toString();
+  }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -11,14 +12,20 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A worker joins while one of three control planes is down: the first, which ConfigMap
-/// cluster-info names. For whoever has grown a cluster to three of each, which takes minutes.
+/// cluster-info names.
+@Story(minutes = 7, covers = "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class OneDown {
+class OneDownIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
   private static final String FIRST = "k8s-node1";
   private static final String WORKER = "k8s-node6";
 
   @TempDir static Path state;
+
+  @BeforeAll
+  static void grow(Lab lab) {
+    new Kubegraft(lab, state).growToThreeOfEach();
+  }
 
   @Test
   @Order(1)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of three control planes and three members is back at one of each: the first control
-/// plane, to which everything pointed, is among those that leave. Told on a cluster that has grown.
+/// plane, to which everything pointed, is among those that leave.
+@Story(minutes = 7, covers = "Removal|Leaving|Cleaning|/clean.sh|NodeDeletion")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class Shrunk {
+class ShrinkIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
 
   /// Files that README says stay on a host that is removed.
@@ -31,6 +33,11 @@ abstract class Shrunk {
 
   @TempDir static Path state;
 
+  @BeforeAll
+  static void grow(Lab lab) {
+    new Kubegraft(lab, state).growToThreeOfEach();
+  }
+
   @Test
   @Order(1)
   void theFirstControlPlaneAndAnotherLeaveThoughRunsAreKilledOnTheWay(
@@ -39,7 +46,7 @@ abstract class Shrunk {
     String[] remove = {"remove", "k8s-node1", "k8s-node3", "--yes", "-i", INVENTORY};
     Kills kills = new Kills(kubegraft, new Kubegraft(lab, other));
 
-    // As an upgrade leaves it, also on days when none came before.
+    // As an upgrade leaves it.
     lab.must("k8s-node3", "install -D /dev/null /var/lib/kubegraft/replaced/kubelet");
 
     try (Oracle _ = new Oracle(lab)) {
@@ -100,7 +107,6 @@ abstract class Shrunk {
     all.addAll(before.keySet());
     all.removeIf(file -> Objects.equals(after.get(file), before.get(file)));
     assertThat(all).allMatch(file -> file.matches(KEPT));
-    lab.anew();
   }
 
   /// What is in each file.

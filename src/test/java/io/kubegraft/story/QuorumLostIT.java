@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -14,15 +15,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two of three hosts are switched off, and with them etcd's quorum: what is said then, that it
 /// goes on when one of them is back, and that the third goes on alone when they are lost for good.
-/// For whoever has grown a cluster to three of each, which takes minutes.
+@Story(minutes = 14, covers = "plan/recovery/|OutageAdvice|LoneMember|ApiServerFollow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-abstract class QuorumLost {
+class QuorumLostIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
 
   /// Of a library or of Java.
   private static final String NO_WORDS = "Exception|handshake|sshd\\.|java\\.|127\\.0\\.0\\.1:\\d";
 
   @TempDir static Path state;
+
+  @BeforeAll
+  static void grow(Lab lab) {
+    new Kubegraft(lab, state).growToThreeOfEach();
+  }
 
   @Test
   @Order(1)

@@ -1,0 +1,109 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The life of a cluster of a plain `kubeadm init`, with packages and etcd in pods: each command
+/// once, without faults. It has two control planes, because a third would show nothing more.
+@Story(minutes = 10)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class KubeadmChainIT {
+  private static final String ENDPOINT = "k8s-api.local:6443";
+
+  @TempDir static Path state;
+
+  @Test
+  @Order(1)
+  void itsInventoryIsWrittenFromItAndAWorkerLeaves(Lab lab) {
+    lab.ofKubeadm();
+    lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    Path written = state.resolve("written.ini");
+    LocalProgram.write(written, kubegraft.run("inventory", "10.200.70.11").mustBeOk());
+
+    kubegraft.run("remove", "k8s-node5", "--yes", "-i", written.toString()).mustBeOk();
+
+    assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node4");
+    lab.must("k8s-node5", "! pgrep -x kubelet && test ! -e /etc/kubernetes/kubelet.conf");
+  }
+
+  @Test
+  @Order(2)
+  void itGetsAnEndpoint(Lab lab) {
+    new Kubegraft(lab, state)
+        .run("endpoint", ENDPOINT, "--local-proxy", "--yes", "-i", inventory("k8s-node1"))
+        .mustBeOk();
+
+    // curl judges the certificate, and the kubelet's own file says where it asks.
+    assertThat(
+            lab.must(
+                "k8s-node4",
+                "curl -fsS --cacert /etc/kubernetes/pki/ca.crt https://%s/livez"
+                    .formatted(ENDPOINT)))
+        .isEqualTo("ok");
+    assertThat(lab.must("k8s-node4", "grep server: /etc/kubernetes/kubelet.conf"))
+        .contains(ENDPOINT);
+    assertThat(lab.must("k8s-node4", "cat /proc/$(pgrep -x kube-proxy)/root/var/lib/kube-proxy/*"))
+        .contains("server: https://" + ENDPOINT);
+  }
+
+  @Test
+  @Order(3)
+  void aControlPlaneJoinsAndIsReplaced(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    kubegraft.apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
+
+    String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
+    kubegraft.watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all).ended().mustBeOk();
+
+    assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node3", "k8s-node4");
+    assertThat(members(lab)).hasLineCount(2).contains("k8s-node1", "k8s-node3");
+    lab.must("k8s-node2", "! pgrep -x 'etcd|kube-apiserver' && test ! -e /var/lib/etcd/member");
+    assertThat(lab.must("k8s-node4", "cat /etc/nginx/nginx.conf"))
+        .contains("10.200.70.13:6443")
+        .doesNotContain("10.200.70.12");
+  }
+
+  @Test
+  @Order(4)
+  void itIsUpgraded(Lab lab, @TempDir Path releases) {
+    new NextMinor(lab, state, releases).upgrade(inventory("k8s-node1", "k8s-node3"), "k8s-node1");
+  }
+
+  @Test
+  @Order(5)
+  void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
+    lab.off("k8s-node3");
+
+    new Kubegraft(lab, state).recover("k8s-node1", inventory("k8s-node1", "k8s-node3"));
+
+    assertThat(members(lab)).hasLineCount(1).contains("k8s-node1");
+    assertThat(lab.kubectl("get", "configmap", "stored", "-o", "jsonpath={.data.written}"))
+        .isEqualTo("before");
+    lab.kubectl("create", "configmap", "afterwards");
+  }
+
+  private static String members(Lab lab) {
+    return lab.must(
+        "k8s-node1",
+        """
+        cd /etc/kubernetes/pki/etcd
+        /proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl --cacert ca.crt \\
+          --cert healthcheck-client.crt --key healthcheck-client.key member list
+        """);
+  }
+
+  private static String inventory(String... controlPlanes) {
+    Path file = state.resolve(String.join("+", controlPlanes) + ".ini");
+    LocalProgram.write(
+        file, LabInventories.grown(List.of(controlPlanes), List.of(), List.of("k8s-node4")));
+    return file.toString();
+  }
+}

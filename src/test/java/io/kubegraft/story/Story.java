@@ -1,0 +1,20 @@
+package io.kubegraft.story;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A class of tests that runs on the lab. {@link Selection} says for which commits.
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith(OnLab.class)
+@interface Story {
+  /// How long it takes on a slow machine, with what it has to build first.
+  int minutes();
+
+  /// A regular expression: it is found in the paths of the files whose changes concern the story.
+  /// Empty for the chains, which run for every commit.
+  String covers() default "";
+}
