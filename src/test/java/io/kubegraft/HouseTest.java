@@ -16,6 +16,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,15 +44,35 @@ class HouseTest {
           entry("inventory", Set.of("problem")),
           entry("cluster", Set.of("problem")),
           entry("manual", Set.of()),
+          entry("time", Set.of()),
+          entry(
+              "operation",
+              Set.of(
+                  "problem",
+                  "time",
+                  "inventory",
+                  "cluster",
+                  "plan",
+                  "diagram",
+                  "release",
+                  "remote",
+                  "observe",
+                  "graft",
+                  "run",
+                  "view",
+                  "session")),
           entry("release", Set.of("problem")),
-          entry("remote", Set.of("problem")),
+          entry("remote", Set.of("time", "problem")),
           entry("plan", Set.of("problem", "inventory", "cluster", "release")),
           entry("diagram", Set.of("problem", "inventory", "cluster", "plan")),
-          entry("observe", Set.of("problem", "remote", "cluster")),
-          entry("graft", Set.of("problem", "remote", "observe", "cluster", "plan", "release")),
+          entry("observe", Set.of("time", "problem", "remote", "cluster")),
+          entry(
+              "graft",
+              Set.of("time", "problem", "remote", "observe", "cluster", "plan", "release")),
           entry(
               "run",
               Set.of(
+                  "time",
                   "problem",
                   "graft",
                   "plan",
@@ -63,6 +87,7 @@ class HouseTest {
           entry(
               "session",
               Set.of(
+                  "time",
                   "problem",
                   "inventory",
                   "cluster",
@@ -79,6 +104,7 @@ class HouseTest {
           entry(
               "cli",
               Set.of(
+                  "time",
                   "problem",
                   "inventory",
                   "cluster",
@@ -93,12 +119,22 @@ class HouseTest {
                   "view",
                   "report",
                   "web",
-                  "session")));
+                  "session",
+                  "operation")));
 
   static final List<String> PACKAGES = ARROWS.keySet().stream().sorted().toList();
 
-  /// Each wing and those of its own package that it may use. What every wing of a package may use
-  /// stands first. Only the package itself uses all of them, and none of them uses it.
+  private static final Set<String> OF_PLANNERS =
+      Set.of(
+          "plan",
+          "plan.host",
+          "plan.step",
+          "plan.role",
+          "plan.node",
+          "plan.controlplane",
+          "plan.etcd");
+
+  /// Each subpackage, and those of its own package that it may use.
   static final Map<String, Set<String>> WINGS =
       Map.ofEntries(
           entry("plan.host", Set.of()),
@@ -107,8 +143,24 @@ class HouseTest {
           entry("plan.node", Set.of("plan.host", "plan.step", "plan.role")),
           entry("plan.controlplane", Set.of("plan.host", "plan.step", "plan.role")),
           entry("plan.etcd", Set.of("plan.host", "plan.step", "plan.role")),
-          entry("plan.recovery", Set.of("plan.host", "plan.step", "plan.role")),
-          entry("plan.upgrade", Set.of("plan.step", "plan.role")),
+          entry("plan.grow", OF_PLANNERS),
+          entry("plan.remove", OF_PLANNERS),
+          entry("plan.endpoint", OF_PLANNERS),
+          entry("plan.upgrade", OF_PLANNERS),
+          entry("plan.recovery", OF_PLANNERS),
+          entry(
+              "plan.replace",
+              Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.grow", "plan.remove"))
+                  .collect(Collectors.toSet())),
+          entry("operation.grow", Set.of()),
+          entry("operation.remove", Set.of()),
+          entry("operation.replace", Set.of("operation.grow", "operation.remove")),
+          entry("operation.endpoint", Set.of()),
+          entry("operation.fetch", Set.of()),
+          entry("operation.upgrade", Set.of("operation.fetch")),
+          entry("operation.recover", Set.of()),
+          entry("operation.verify", Set.of()),
+          entry("operation.check", Set.of()),
           entry("plan.trial", Set.of("plan.step")),
           entry("graft.step", Set.of()),
           entry("graft.trial", Set.of("graft.step")),
@@ -137,6 +189,7 @@ class HouseTest {
     assertThat(found)
         .containsExactlyElementsOf(
             Stream.concat(PACKAGES.stream(), WING_NAMES.stream())
+                .filter(name -> !name.equals("operation"))
                 .map(HOUSE::concat)
                 .sorted()
                 .toList());
@@ -194,6 +247,49 @@ class HouseTest {
         .should()
         .dependOnClassesThat(resideInAnyPackage(HOUSE + "plan"))
         .check(PROGRAM);
+  }
+
+  @Test
+  void aSessionKnowsNoPlanner() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(HOUSE + "session", HOUSE + "run")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                Stream.of("grow", "remove", "replace", "endpoint", "upgrade", "recovery")
+                    .map(name -> HOUSE + "plan." + name)
+                    .toArray(String[]::new)))
+        .check(PROGRAM);
+  }
+
+  /// So `--timeout-factor` reaches every wait.
+  @Test
+  void stepsKnowNoClockButOurs() {
+    noClasses()
+        .that()
+        .resideInAPackage(HOUSE + "graft..")
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .callMethod(Thread.class, "sleep", Duration.class)
+        .orShould()
+        .callMethod(Thread.class, "sleep", long.class)
+        .check(PROGRAM);
+  }
+
+  @Test
+  void noTestReadsTheDate() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Files.readString(file))
+            .as("%s", file)
+            .doesNotContainPattern(
+                "\\b(LocalDate|LocalDateTime|Year|YearMonth)\\.now\\(|new Random\\(\\s*\\)");
+      }
+    }
   }
 
   @Test
@@ -310,10 +406,11 @@ class HouseTest {
   }
 
   @Test
-  void onlyCommandsSessionsAndViewsPrint() {
+  void onlyCommandsOperationsSessionsAndViewsPrint() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(HOUSE + "cli", HOUSE + "session", HOUSE + "view..")
+        .resideOutsideOfPackages(
+            HOUSE + "cli", HOUSE + "operation..", HOUSE + "session", HOUSE + "view..")
         .should()
         .accessField(System.class, "out")
         .orShould()

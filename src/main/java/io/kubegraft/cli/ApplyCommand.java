@@ -1,14 +1,12 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.Change;
+import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.PlanFile;
 import io.kubegraft.session.SavedPlan;
-import io.kubegraft.session.SavedPlanning;
-import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
@@ -73,7 +70,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
   public Integer call() {
     Path from = file;
     if (from == null) {
-      return new Change(output, run, this, PlanCommand.PLANNING).carryOut(cluster::open);
+      return cluster.request().carryOut(output, run, this, Optional.empty());
     }
     ParseResult parsed = spec.commandLine().getParseResult();
     PlanFile plan = new PlanFile(from);
@@ -83,15 +80,17 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
         command(
             plan,
             plan.words(kept, parsed.matchedOptionValue("--extra-vars", List.of())),
-            CommandLineText.options(parsed, option -> isOf(option, SshOptions.class)));
+            CommandLineText.options(
+                parsed, option -> CommandLineText.isOf(option, SshOptions.class)));
     saved = Optional.of(command);
     String typed =
         CommandLineText.words(parsed, option -> !option.longestName().equals("--break-lock"))
             .stream()
             .map(CommandWords::shown)
             .collect(Collectors.joining(" ", "kubegraft ", ""));
-    return new Change(output, run, this, new SavedPlanning(plan, kept, command.planning(), typed))
-        .carryOut(command::open);
+    return command
+        .request()
+        .carryOut(output, run, this, Optional.of(new AgreedPlan(plan, kept, typed)));
   }
 
   /// The command that made a saved plan, ready to make it again.
@@ -109,18 +108,15 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
   private static void refuseOtherWishes(ParseResult parsed, PlanFile plan) {
     parsed.matchedOptions().stream()
         .filter(option ->
-            isOf(option, ClusterOptions.class)
-                || isOf(option, InventoryOptions.class)
-                || (isOf(option, SourceOptions.class) && !CommandLineText.isVariables(option)))
+            CommandLineText.isOf(option, ClusterOptions.class)
+                || CommandLineText.isOf(option, InventoryOptions.class)
+                || (CommandLineText.isOf(option, SourceOptions.class)
+                    && !CommandLineText.isVariables(option)))
         .findFirst()
         .ifPresent(option -> {
           throw new InputException(
               option.longestName() + " can't be used with a saved plan, which has its own options",
               plan.apply());
         });
-  }
-
-  private static boolean isOf(OptionSpec option, Class<?> options) {
-    return option.userObject() instanceof Field field && field.getDeclaringClass().equals(options);
   }
 }

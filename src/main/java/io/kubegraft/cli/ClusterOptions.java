@@ -1,5 +1,7 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.inventory.Inventory;
+import io.kubegraft.operation.grow.Grow;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.Session;
@@ -50,21 +52,19 @@ final class ClusterOptions {
 
   /// For whoever makes no plan.
   Session look() {
-    return Session.look(inventory, ssh);
+    return Session.look(inventory.read(), ssh);
   }
 
-  Session open() {
-    return open(() -> {});
-  }
-
-  /// @param ready done before anything is connected to
-  Session open(Runnable ready) {
-    return Session.open(
-        inventory,
+  PlanningCommand.Request request() {
+    Inventory read = inventory.read();
+    return new PlanningCommand.Request(
+        read,
         ssh,
-        Optional.ofNullable(donor),
-        new Scope.Accepted(
-            acceptEven, approveServing, Set.copyOf(acceptedDaemonSets), trial.skipped()),
-        ready);
+        new Grow(
+            new Scope(
+                inventory.selected(read),
+                Optional.ofNullable(donor),
+                new Scope.Accepted(
+                    acceptEven, approveServing, Set.copyOf(acceptedDaemonSets), trial.skipped()))));
   }
 }

@@ -3,12 +3,15 @@ package io.kubegraft.cli;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.session.CommandWords;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -36,15 +39,41 @@ final class CommandLineText {
   static List<String> words(ParseResult parsed, Predicate<OptionSpec> which) {
     List<String> words = new ArrayList<>(List.of(parsed.commandSpec().name()));
     parsed
-        .matchedPositionals()
+        .matchedPositionalsSet()
         .forEach(positional -> words.addAll(positional.originalStringValues()));
     words.addAll(options(parsed, which));
     return words;
   }
 
+  /// The command with the options that say what is planned, to be advised again. Inventory, login
+  /// and `--limit` are for an {@link Operator} to add.
+  static String planned(CommandSpec command) {
+    return words(
+            command.commandLine().getParseResult(),
+            option ->
+                !option.longestName().equals("--limit")
+                    && Stream.of(
+                            SourceOptions.class,
+                            SshOptions.class,
+                            OutputOptions.class,
+                            RunOptions.class,
+                            GrowingOptions.class,
+                            PlanOrDoOptions.class,
+                            SaveOptions.class)
+                        .noneMatch(options -> isOf(option, options)))
+        .stream()
+        .map(Shell::word)
+        .collect(Collectors.joining(" "));
+  }
+
+  static boolean isOf(OptionSpec option, Class<?> options) {
+    return option.userObject() instanceof Field field && field.getDeclaringClass().equals(options);
+  }
+
   static List<String> options(ParseResult parsed, Predicate<OptionSpec> which) {
     List<String> words = new ArrayList<>();
-    for (OptionSpec option : parsed.matchedOptions()) {
+    // The list has an option as often as it was given, each time with all of its values.
+    for (OptionSpec option : parsed.matchedOptionsSet()) {
       if (!which.test(option)) {
         continue;
       }

@@ -1,7 +1,6 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.Companions;
 import io.kubegraft.release.Minor;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// What becomes of etcd, containerd, runc and CoreDNS: the same for `fetch` and `upgrade`.
@@ -54,14 +52,6 @@ final class CompanionOptions {
       with.put(companion, version(companion, parts.length == 2 ? parts[1] : ""));
     }
     return new Companions(keep, with);
-  }
-
-  /// As they were typed, right or wrong.
-  List<String> words() {
-    return Stream.concat(
-            kept.stream().map(name -> "--keep " + Shell.word(name)),
-            chosen.stream().map(choice -> "--with " + Shell.word(choice)))
-        .toList();
   }
 
   private static Companion named(String option, String name) {

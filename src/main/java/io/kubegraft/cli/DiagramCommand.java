@@ -8,6 +8,7 @@ import io.kubegraft.problem.Operator;
 import io.kubegraft.session.DownException;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
+import io.kubegraft.session.Planned;
 import io.kubegraft.session.RefusedException;
 import io.kubegraft.session.Session;
 import java.util.concurrent.Callable;
@@ -53,26 +54,29 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
   @Override
   public Integer call() {
     output.check(planned ? "diagram --plan" : "diagram");
-    try (Session session = planned ? cluster.open() : cluster.look()) {
-      return planned ? beforeAndAfter(session) : now(session);
+    try {
+      return planned ? beforeAndAfter(cluster.request()) : now();
     } catch (DownException down) {
       output.write(operator(), Diagram.of(down.spec(), down.outage()));
       throw down;
     }
   }
 
-  private Integer now(Session session) {
-    output.write(
-        operator(),
-        Diagram.of(
-            session.spec(),
-            session.cluster().read(),
-            session.cluster().api().configMaps().kubeProxyServer()));
-    return ExitCode.OK;
+  private Integer now() {
+    try (Session session = cluster.look()) {
+      output.write(operator(), session.diagram(session.cluster().read()));
+      return ExitCode.OK;
+    }
   }
 
-  private Integer beforeAndAfter(Session session) {
-    Session.Planned made = session.plan();
+  private Integer beforeAndAfter(PlanningCommand.Request request) {
+    try (Session session = request.open(() -> {})) {
+      return beforeAndAfter(session, Planned.of(request.operation(), session));
+    }
+  }
+
+  private Integer beforeAndAfter(Session session, Planned made) {
+
     Plan plan = made.plan();
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(
@@ -81,11 +85,7 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
               + plan.refusals().stream().map(Refusal::what).collect(Collectors.joining("\n")),
           Next.plan());
     }
-    Diagram now =
-        Diagram.of(
-            session.spec(),
-            made.findings().state(),
-            session.cluster().api().configMaps().kubeProxyServer());
+    Diagram now = session.diagram(made.state());
     if (plan.nothingToDo()) {
       System.err.println("Note: there is nothing to do: the cluster is as the inventory says");
       output.write(operator(), now);

@@ -3,13 +3,10 @@ package io.kubegraft.cli;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.InputException;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /// How nodes are emptied, in the words of `kubectl drain`.
 final class DrainOptions {
-  private static final int USUAL_SECONDS = 300;
 
   @Option(
       names = "--force",
@@ -30,21 +27,6 @@ final class DrainOptions {
       converter = SshOptions.WholeNumber.class,
       description = "How long a node may take to drain (default: ${DEFAULT-VALUE}).")
   private int seconds;
-
-  /// As they were typed, to be advised again.
-  List<String> words() {
-    List<String> words = new ArrayList<>();
-    if (force) {
-      words.add("--force");
-    }
-    if (deleteEmptyDir) {
-      words.add("--delete-emptydir-data");
-    }
-    if (seconds != USUAL_SECONDS) {
-      words.add("--drain-timeout " + seconds);
-    }
-    return words;
-  }
 
   Eviction eviction() {
     if (seconds < 1) {

@@ -1,14 +1,10 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.operation.endpoint.SetEndpoint;
 import io.kubegraft.plan.role.HostPort;
-import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.problem.Shell;
-import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
-import io.kubegraft.session.Session;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
@@ -23,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "endpoint",
     description = {
-      "Lead the whole cluster to one address of the API, such as a name in DNS: certificates,"
+      "Set the cluster's control plane endpoint, such as a name in DNS, in certificates,"
           + " kubeadm's configuration, kubelets and kube-proxy. Control planes can only be added to a"
           + " cluster that has one; a plain kubeadm init sets none.",
       "Shows the plan and asks for confirmation first. No API server is restarted."
@@ -78,15 +74,13 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Operator operator() {
-    return sources
-        .operator(ssh, Optional.empty())
-        .changingBy("endpoint " + Shell.word(address) + options());
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
   }
 
   @Override
-  public Session open(Runnable ready) {
-    endpoint();
-    return Session.open(sources.read(), ssh, Scope.Accepted.NOTHING, List.of(), ready);
+  public Request request() {
+    SetEndpoint operation = new SetEndpoint(endpoint(), local);
+    return new Request(sources.read(), ssh, operation);
   }
 
   private String options() {
@@ -114,29 +108,7 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
   }
 
   @Override
-  public Change.Planning planning() {
-    return new Leading(endpoint(), local);
-  }
-
-  @Override
   public Integer call() {
     return doing.carryOut(output, run, this, spec);
-  }
-
-  private record Leading(String endpoint, boolean local) implements Change.Planning {
-    @Override
-    public Session.Planned plan(Session session) {
-      return session.leadingTo(endpoint, local);
-    }
-
-    @Override
-    public Session.Planned again(Session session, Session.Planned before) {
-      return session.leadingTo(endpoint, local);
-    }
-
-    @Override
-    public Next look() {
-      return Next.applyWith("--plan");
-    }
   }
 }

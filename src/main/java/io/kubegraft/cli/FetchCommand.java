@@ -1,6 +1,10 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.operation.fetch.AskedRelease;
+import io.kubegraft.operation.fetch.Downloads;
+import io.kubegraft.operation.fetch.FetchFromNode;
+import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Problem;

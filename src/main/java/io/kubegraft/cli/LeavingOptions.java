@@ -1,7 +1,6 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.plan.role.RemovalRequest;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,24 +35,6 @@ final class LeavingOptions {
           "The hosts are dead: don't contact them, only remove them from the cluster and"
               + " from etcd.")
   private boolean offline;
-
-  /// As they were typed, to be advised again.
-  List<String> words() {
-    List<String> words = new ArrayList<>(draining.words());
-    if (acceptEven) {
-      words.add("--accept-even");
-    }
-    if (acceptVolumeLoss) {
-      words.add("--accept-volume-loss");
-    }
-    if (acceptReferences) {
-      words.add("--accept-references");
-    }
-    if (offline) {
-      words.add("--offline");
-    }
-    return words;
-  }
 
   boolean acceptEven() {
     return acceptEven;

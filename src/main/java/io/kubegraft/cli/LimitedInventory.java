@@ -1,15 +1,14 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.inventory.Inventory;
-import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.InventorySource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 
 /// Which inventory, and which part of it.
-abstract class LimitedInventory implements InventorySource {
+abstract class LimitedInventory {
   @Mixin private SourceOptions sources = new SourceOptions();
 
   /// As `--limit` gives it.
@@ -19,20 +18,18 @@ abstract class LimitedInventory implements InventorySource {
     return sources.given();
   }
 
-  @Override
-  public Inventory read() {
-    return sources.read();
+  /// A `--limit` that names nobody is refused here, before anything is connected to.
+  Inventory read() {
+    Inventory inventory = sources.read();
+    selected(inventory);
+    return inventory;
   }
 
   Operator operator(SshOptions ssh) {
     return sources.operator(ssh, limit());
   }
 
-  @Override
-  public Scope scope(Inventory inventory, Optional<String> donor, Scope.Accepted accepted) {
-    return new Scope(
-        limit().map(pattern -> Inventories.select(inventory, "--limit", List.of(pattern))),
-        donor,
-        accepted);
+  Optional<Set<String>> selected(Inventory inventory) {
+    return limit().map(pattern -> Inventories.select(inventory, "--limit", List.of(pattern)));
   }
 }

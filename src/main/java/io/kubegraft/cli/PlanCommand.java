@@ -1,11 +1,10 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.plan.Plan;
-import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.Change;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.session.OutputFormat;
+import io.kubegraft.session.Planned;
 import io.kubegraft.session.Results;
 import io.kubegraft.session.Session;
 import io.kubegraft.view.plan.Expected;
@@ -46,23 +45,6 @@ import picocli.CommandLine.Spec;
       "  kubegraft plan -i inventory.ini --out plan.json"
     })
 final class PlanCommand implements Callable<Integer>, PlanningCommand {
-  static final Change.Planning PLANNING =
-      new Change.Planning() {
-        @Override
-        public Session.Planned plan(Session session) {
-          return session.plan();
-        }
-
-        @Override
-        public Session.Planned again(Session session, Session.Planned before) {
-          return session.planAgain(before);
-        }
-
-        @Override
-        public Next look() {
-          return Next.plan();
-        }
-      };
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
@@ -96,19 +78,15 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
   }
 
   @Override
-  public Session open(Runnable ready) {
-    return cluster.open(ready);
-  }
-
-  @Override
-  public Change.Planning planning() {
-    return PLANNING;
+  public Request request() {
+    return cluster.request();
   }
 
   @Override
   public Integer call() {
-    try (Session session = cluster.open(saving::check)) {
-      Session.Planned planned = session.plan();
+    Request request = request();
+    try (Session session = request.open(saving::check)) {
+      Planned planned = Planned.of(request.operation(), session);
       Plan plan = planned.plan();
       OutputFormat.print(rendered(plan, Forecasts.expected(plan, Forecasts.past())));
       saving.save(planned, spec, format == Views.PlanFormat.TEXT ? System.out : System.err);

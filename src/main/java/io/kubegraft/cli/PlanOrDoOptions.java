@@ -1,8 +1,8 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.problem.Next;
-import io.kubegraft.session.Change;
 import io.kubegraft.session.Forecasts;
+import io.kubegraft.session.Planned;
 import io.kubegraft.session.Results;
 import io.kubegraft.session.Session;
 import io.kubegraft.view.plan.PlanJson;
@@ -30,13 +30,14 @@ final class PlanOrDoOptions {
   ///
   /// @param parsed as which it was parsed
   int carryOut(OutputOptions output, RunOptions run, PlanningCommand command, CommandSpec parsed) {
-    Change.Planning planning = command.planning();
+
     if (!planOnly) {
       saving.needs("--plan", Next.applyWith("--plan --out FILE"));
-      return new Change(output, run, command, planning).carryOut(command::open);
+      return command.request().carryOut(output, run, command, Optional.empty());
     }
-    try (Session session = command.open(saving::check)) {
-      Session.Planned planned = planning.plan(session);
+    PlanningCommand.Request request = command.request();
+    try (Session session = request.open(saving::check)) {
+      Planned planned = Planned.of(request.operation(), session);
       output.print(format ->
           switch (format) {
             case TEXT ->

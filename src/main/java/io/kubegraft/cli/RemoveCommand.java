@@ -1,13 +1,8 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.operation.remove.Remove;
 import io.kubegraft.plan.role.RemovalRequest;
-import io.kubegraft.plan.role.Scope;
-import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.problem.Shell;
-import io.kubegraft.session.Change;
-import io.kubegraft.session.Session;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -77,30 +72,13 @@ final class RemoveCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Operator operator() {
-    return sources.operator(ssh, Optional.empty()).changingBy(asTyped());
-  }
-
-  private String asTyped() {
-    List<String> words = new ArrayList<>(List.of("remove"));
-    hosts.forEach(host -> words.add(Shell.word(host)));
-    if (part == RemovalRequest.Part.ETCD) {
-      words.add("--role etcd");
-    }
-    if (acceptPending) {
-      words.add("--accept-pending");
-    }
-    words.addAll(leaving.words());
-    return String.join(" ", words);
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
   }
 
   @Override
-  public Session open(Runnable ready) {
-    return Session.open(sources.read(), ssh, Scope.Accepted.NOTHING, hosts, ready);
-  }
-
-  @Override
-  public Change.Planning planning() {
-    return new Leaving(leaving.leavers(hosts, part, acceptPending));
+  public Request request() {
+    Remove remove = new Remove(leaving.leavers(hosts, part, acceptPending));
+    return new Request(sources.read(), ssh, remove);
   }
 
   @Override
@@ -112,23 +90,6 @@ final class RemoveCommand implements Callable<Integer>, PlanningCommand {
   static final class PartConverter extends Choice<RemovalRequest.Part> {
     PartConverter() {
       super(RemovalRequest.Part.class);
-    }
-  }
-
-  private record Leaving(RemovalRequest leavers) implements Change.Planning {
-    @Override
-    public Session.Planned plan(Session session) {
-      return session.without(leavers, Optional.empty());
-    }
-
-    @Override
-    public Session.Planned again(Session session, Session.Planned before) {
-      return session.without(leavers, Optional.of(before));
-    }
-
-    @Override
-    public Next look() {
-      return Next.applyWith("--plan");
     }
   }
 }

@@ -3,15 +3,12 @@ package io.kubegraft.cli;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.LiveRoles;
+import io.kubegraft.operation.replace.Replace;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.problem.Shell;
-import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
-import io.kubegraft.session.Session;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,18 +69,12 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Operator operator() {
-    return sources.operator(ssh, Optional.empty()).changingBy(asTyped());
-  }
-
-  private String asTyped() {
-    List<String> words = new ArrayList<>(List.of("replace", Shell.word(old), Shell.word(newcomer)));
-    words.addAll(leaving.words());
-    words.addAll(trial.words());
-    return String.join(" ", words);
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
   }
 
   @Override
-  public Session open(Runnable ready) {
+  public Request request() {
+    RemovalRequest leaver = leaving.leavers(List.of(old), RemovalRequest.Part.ALL, true);
     Inventory inventory = sources.read();
     if (!LiveRoles.areNeeded(inventory)
         && ClusterSpec.of(inventory).host(newcomer).filter(it -> !it.roles().isEmpty()).isEmpty()) {
@@ -93,33 +84,11 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
     }
     Scope.Accepted accepted =
         new Scope.Accepted(leaving.acceptEven(), false, Set.of(), trial.skipped());
-    return Session.open(inventory, ssh, accepted, List.of(old), ready);
-  }
-
-  @Override
-  public Change.Planning planning() {
-    return new Replacing(leaving.leavers(List.of(old), RemovalRequest.Part.ALL, true), newcomer);
+    return new Request(inventory, ssh, new Replace(leaver, newcomer, accepted));
   }
 
   @Override
   public Integer call() {
     return leaving.carryOut(output, run, this, spec);
-  }
-
-  private record Replacing(RemovalRequest old, String newcomer) implements Change.Planning {
-    @Override
-    public Session.Planned plan(Session session) {
-      return session.replacing(old, newcomer);
-    }
-
-    @Override
-    public Session.Planned again(Session session, Session.Planned before) {
-      return session.replacing(old, newcomer);
-    }
-
-    @Override
-    public Next look() {
-      return Next.applyWith("--plan");
-    }
   }
 }

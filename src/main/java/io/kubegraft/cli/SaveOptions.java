@@ -5,7 +5,7 @@ import io.kubegraft.problem.Operator;
 import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.PlanFile;
-import io.kubegraft.session.Session;
+import io.kubegraft.session.Planned;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,12 +51,11 @@ final class SaveOptions {
   ///
   /// @param command that made it
   /// @param people where they look
-  void save(Session.Planned planned, CommandSpec command, PrintStream people) {
+  void save(Planned planned, CommandSpec command, PrintStream people) {
     file().ifPresent(to -> save(to, planned, command, people));
   }
 
-  private static void save(
-      PlanFile to, Session.Planned planned, CommandSpec command, PrintStream people) {
+  private static void save(PlanFile to, Planned planned, CommandSpec command, PrintStream people) {
     if (!planned.plan().refusals().isEmpty()) {
       people.println("\nNot saved to " + to.path() + ": the plan is refused.");
       return;
@@ -64,7 +63,7 @@ final class SaveOptions {
     List<String> words =
         CommandLineText.words(
             command.commandLine().getParseResult(), SaveOptions::saysWhatIsPlanned);
-    to.save(planned.plan(), planned.findings().state().settings().caFingerprint(), words);
+    to.save(planned.plan(), planned.state().settings().caFingerprint(), words);
     Next apply =
         words.contains(CommandWords.HIDDEN)
             ? to.apply().as("with the same -e: their values are not saved")

@@ -58,7 +58,7 @@ final class ServeCommand implements Callable<Integer>, InventoryCommand {
     if (!inventory.given()) {
       return serve(Browser.on(port, new Routes(root)));
     }
-    try (ClusterWindow window = new ClusterWindow(inventory, ssh, this, Problems::of)) {
+    try (ClusterWindow window = new ClusterWindow(inventory::read, ssh, this, Problems::of)) {
       Browser browser = Browser.on(port, new Routes(root, window::seen));
       // The first look now: what is wrong with the inventory is said here, and passwords are asked.
       window.look();

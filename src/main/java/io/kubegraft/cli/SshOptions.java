@@ -15,6 +15,7 @@ import io.kubegraft.remote.SshSettings;
 import io.kubegraft.session.Consoles;
 import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.InputException;
+import io.kubegraft.time.TimeLimits;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,16 @@ final class SshOptions implements HostLogins {
       description = "Connection timeout in seconds (default: 10).")
   private @Nullable Integer timeoutSeconds;
 
+  @Option(
+      names = "--timeout-factor",
+      paramLabel = "N",
+      defaultValue = "1",
+      converter = WholeNumber.class,
+      description =
+          "For slow hosts: multiply every time limit by N, except those of --timeout and"
+              + " --drain-timeout (default: ${DEFAULT-VALUE}).")
+  private int timeoutFactor = 1;
+
   /// What was asked for, by the variable that could have given it: nobody is asked twice.
   private final Map<String, Optional<Secret>> secrets = new HashMap<>();
 
@@ -117,6 +128,13 @@ final class SshOptions implements HostLogins {
 
   @Override
   public SshFleet fleet(Inventory inventory, Collection<String> needed) {
+    if (timeoutFactor < 1 || timeoutFactor > TimeLimits.LARGEST_FACTOR) {
+      throw new InputException(
+          "--timeout-factor is %d; it must be from 1 to %d"
+              .formatted(timeoutFactor, TimeLimits.LARGEST_FACTOR),
+          Next.words("leave it out"));
+    }
+    TimeLimits.stretchBy(timeoutFactor);
     AnsibleConfig config = inventory.config();
     Optional<Secret> password =
         askPassword
@@ -219,6 +237,9 @@ final class SshOptions implements HostLogins {
     }
     if (askBecomePassword) {
       words.add("-K");
+    }
+    if (timeoutFactor != 1) {
+      words.addAll(List.of("--timeout-factor", Integer.toString(timeoutFactor)));
     }
     return words;
   }

@@ -4,8 +4,8 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.run.SiblingSurvey;
-import io.kubegraft.run.Survey;
 import io.kubegraft.session.DownException;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
@@ -63,7 +63,7 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
 
   @Override
   public Integer call() {
-    try (Session session = Session.look(inventory, ssh)) {
+    try (Session session = Session.look(inventory.read(), ssh)) {
       return show(session);
     } catch (DownException down) {
       if (output.format() == Views.Format.TEXT) {
@@ -100,7 +100,7 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
     if (!deep) {
       return Map.of();
     }
-    return Survey.files(
+    return SharedSurvey.files(
         session.fleet(),
         session.spec().hosts().stream()
             .filter(host -> !host.roles().isEmpty())

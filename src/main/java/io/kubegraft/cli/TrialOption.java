@@ -1,6 +1,5 @@
 package io.kubegraft.cli;
 
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /// For every command that puts nodes into service.
@@ -12,10 +11,5 @@ final class TrialOption {
 
   boolean skipped() {
     return skipped;
-  }
-
-  /// As it was typed.
-  List<String> words() {
-    return skipped ? List.of("--skip-trial") : List.of();
   }
 }

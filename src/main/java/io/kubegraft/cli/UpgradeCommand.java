@@ -1,17 +1,14 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.inventory.Inventory;
+import io.kubegraft.operation.upgrade.ReleaseCache;
+import io.kubegraft.operation.upgrade.UpgradeCluster;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
-import io.kubegraft.release.Patience;
-import io.kubegraft.release.Trials;
-import io.kubegraft.session.Change;
 import io.kubegraft.session.InputException;
-import io.kubegraft.session.Session;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -126,34 +123,20 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Operator operator() {
-    return sources.operator(ssh, limit).changingBy(asTyped());
-  }
-
-  private String asTyped() {
-    List<String> words = new ArrayList<>(List.of("upgrade --to", Shell.word(version)));
-    folder.ifPresent(path -> words.add("--programs " + Shell.word(path)));
-    words.addAll(beside.words());
-    if (atOnce != 1) {
-      words.add("--at-once " + atOnce);
-    }
-    check.ifPresent(command -> words.add("--check " + Shell.word(command)));
-    if (acceptPending) {
-      words.add("--accept-pending");
-    }
-    acceptedDaemonSets.forEach(name -> words.add("--accept-daemonset " + Shell.word(name)));
-    acceptedApis.forEach(name -> words.add("--accept-removed-api " + Shell.word(name)));
-    words.addAll(draining.words());
-    words.addAll(trial.words());
-    return String.join(" ", words);
+    return sources.operator(ssh, limit).changingBy(CommandLineText.planned(spec));
   }
 
   @Override
-  public Session open(Runnable ready) {
-    request();
-    return Session.openForUpgrade(sources.read(), ssh, ready);
+  public Request request() {
+    UpgradeRequest wanted = wanted();
+    Inventory inventory = sources.read();
+    return new Request(
+        inventory,
+        ssh,
+        new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty())));
   }
 
-  private UpgradeRequest request() {
+  private UpgradeRequest wanted() {
     return new UpgradeRequest(
         WantedVersion.parse(version)
             .orElseThrow(() ->
@@ -185,51 +168,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   }
 
   @Override
-  public Change.Planning planning() {
-    return new Upgrading();
-  }
-
-  @Override
   public Integer call() {
     return doing.carryOut(output, run, this, spec);
-  }
-
-  private ReleaseCache cache(Session session, UpgradeRequest wanted) {
-    return new ReleaseCache(
-        new Downloads(
-            new InventoryMirrors(sources.read(), session.cluster().coordinator().name()).sites(),
-            Path.of(wanted.folder()),
-            System.getenv(),
-            Patience.USUAL,
-            new FetchTroubles(Next.apply(), Optional.empty()),
-            Next.edit(
-                "the inventory", "mend dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
-  }
-
-  private final class Upgrading implements Change.Planning {
-    private final Trials trials = new Trials();
-
-    /// With the exact version, once a site has named it.
-    private UpgradeRequest wanted = request();
-
-    @Override
-    public Session.Planned plan(Session session) {
-      if (folder.isPresent()) {
-        return session.upgrading(wanted, trials, Optional.empty());
-      }
-      ReleaseCache cache = cache(session, wanted);
-      wanted = wanted.to(cache.exact(wanted.to()));
-      return session.upgrading(wanted, trials, Optional.of(cache::fill));
-    }
-
-    @Override
-    public Session.Planned again(Session session, Session.Planned before) {
-      return session.upgrading(wanted, trials, Optional.empty());
-    }
-
-    @Override
-    public Next look() {
-      return Next.applyWith("--plan");
-    }
   }
 }

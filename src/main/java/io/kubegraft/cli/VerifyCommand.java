@@ -1,13 +1,12 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.inventory.Inventory;
-import io.kubegraft.plan.role.Scope;
+import io.kubegraft.operation.verify.Verifying;
 import io.kubegraft.plan.trial.Verification;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.Session;
-import io.kubegraft.session.Verifying;
 import io.kubegraft.view.cluster.VerifyText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
@@ -63,8 +62,7 @@ final class VerifyCommand implements Callable<Integer>, InventoryCommand {
   public Integer call() {
     Inventory inventory = sources.read();
     Set<String> named = Inventories.select(inventory, "", hosts);
-    try (Session session =
-        Session.open(inventory, ssh, Scope.Accepted.NOTHING, List.of(), () -> {})) {
+    try (Session session = Session.open(inventory, ssh)) {
       return new Verifying(session).of(named).map(this::show).orElse(ExitCode.INTERRUPTED);
     }
   }

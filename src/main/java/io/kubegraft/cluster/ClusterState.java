@@ -30,6 +30,11 @@ public record ClusterState(
   }
 
   /// Planning asks this for each host of a large inventory: the order of the nodes is the index.
+  /// The same with what was found on these hosts.
+  public ClusterState with(SequencedMap<String, HostState> seen) {
+    return new ClusterState(api, settings, etcd, nodes, daemonSets, seen);
+  }
+
   public Optional<Node> node(String name) {
     int low = 0;
     int high = nodes.size();

@@ -33,4 +33,9 @@ public record EtcdMember(
     return new EtcdMember(
         id, name, peerUrls, clientUrls, learner, leader, other, dbSize, raftIndex, version);
   }
+
+  public EtcdMember leading(boolean leads) {
+    return new EtcdMember(
+        id, name, peerUrls, clientUrls, learner, leads, health, dbSize, raftIndex, version);
+  }
 }

@@ -1,6 +1,7 @@
 package io.kubegraft.cluster;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -61,6 +62,22 @@ public record EtcdState(Set<String> clusterIds, List<EtcdMember> members, Health
     return left.size() == members.size()
         ? this
         : new EtcdState(clusterIds, left, new EtcdState(clusterIds, left, health).votersHealth());
+  }
+
+  /// The same once they have left: a leader among them has handed over to another voter.
+  public EtcdState afterRemovalOf(Set<String> ids) {
+    EtcdState rest = without(ids);
+    if (voters().stream().noneMatch(member -> member.leader() && ids.contains(member.id()))) {
+      return rest;
+    }
+    Optional<EtcdMember> next =
+        rest.voters().stream().filter(member -> member.health().isHealthy()).findFirst();
+    return new EtcdState(
+        clusterIds,
+        rest.members().stream()
+            .map(member -> next.filter(member::equals).isPresent() ? member.leading(true) : member)
+            .toList(),
+        rest.health());
   }
 
   public String memberNames() {

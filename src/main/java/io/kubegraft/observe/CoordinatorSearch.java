@@ -13,6 +13,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -167,7 +168,7 @@ final class CoordinatorSearch implements AutoCloseable {
   private boolean over() {
     return timeouts
         .whole()
-        .filter(whole -> System.nanoTime() - began > whole.toNanos())
+        .filter(whole -> System.nanoTime() - began > TimeLimits.stretched(whole).toNanos())
         .isPresent();
   }
 
@@ -204,9 +205,10 @@ final class CoordinatorSearch implements AutoCloseable {
       ends.put(name, Calls.get(running));
       return true;
     }
-    if (fleet.silent(name, timeouts.silent())) {
+    Duration silent = TimeLimits.stretched(timeouts.silent());
+    if (fleet.silent(name, silent)) {
       running.cancel(true);
-      ends.put(name, new End.Out("no answer within " + said(timeouts.silent()) + ": is it off?"));
+      ends.put(name, new End.Out("no answer within " + said(silent) + ": is it off?"));
       return true;
     }
     return false;
@@ -263,7 +265,9 @@ final class CoordinatorSearch implements AutoCloseable {
     EtcdState etcd = cluster.etcd().state();
     // Without a quorum the answer would be the same, only later.
     Optional<Health> api =
-        within(asking, etcd.hasQuorum() ? timeouts.answer().plus(WELL) : Duration.ZERO);
+        within(
+            asking,
+            etcd.hasQuorum() ? TimeLimits.stretched(timeouts.answer()).plus(WELL) : Duration.ZERO);
     if (api.filter(Health::isHealthy).isPresent()) {
       return new End.Found(cluster);
     }

@@ -1,6 +1,7 @@
 package io.kubegraft.observe;
 
 import io.kubegraft.cluster.Derived.Certificate;
+import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +34,7 @@ final class Handshake {
       try (Socket plain = new Socket()) {
         plain.connect(
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), localPort),
-            (int) limit.toMillis());
+            (int) TimeLimits.stretched(limit).toMillis());
         plain.setSoTimeout((int) limit.toMillis());
         try (SSLSocket socket =
             (SSLSocket)

@@ -20,6 +20,8 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
+import io.kubegraft.time.TimeLimits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -43,54 +45,19 @@ public final class LiveCluster implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-  /// What the others begin with: a flag of the API server there.
-  private static final String MANIFEST =
-      """
-      # read the API server's configuration
-      set -eu
-      manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
-      flag() { sed -n "s/^ *- *[\\"']\\{0,1\\}--$1=//p" "$manifest" | head -n 1 | tr -d "\\"'"; }
-      """;
-
   /// admin.conf and how this API server reaches its etcd, in one go. Nothing where kubeadm has made
   /// no control plane yet.
   public static final String CREDENTIALS =
-      MANIFEST
-          + """
-          conf=/etc/kubernetes/admin.conf
-          part() { echo "--- $1"; cat "$2" | base64 | tr -d '\\n'; echo; }
-          [ -e "$conf" ] || [ -e "$manifest" ] || exit 0
-          [ -r "$conf" ] || { echo "there is no $conf: not a control plane made by kubeadm" >&2; exit 3; }
-          [ -r "$manifest" ] || { echo "there is no $manifest: no API server runs here" >&2; exit 3; }
-          part admin.conf "$conf"
-          echo "--- etcd-servers"; flag etcd-servers | base64 | tr -d '\\n'; echo
-          echo "--- secure-port"; flag secure-port | base64 | tr -d '\\n'; echo
-          for f in cafile certfile keyfile; do
-            path=$(flag "etcd-$f")
-            [ -z "$path" ] || part "etcd-$f" "$path"
-          done
-          http=$(sed -n 's/^ETCD_LISTEN_CLIENT_HTTP_URLS=//p' /etc/etcd.env 2>/dev/null | tail -n 1 | tr -d "\\"'")
-          echo "--- etcd-http"; echo "$http" | base64 | tr -d '\\n'; echo
-          """;
+      Script.of("read the API server's configuration", "observe/host/credentials.sh").text();
 
   /// The same of etcd, on a host that has no API server: as Kubespray's etcdctl finds it there.
   public static final String ETCD_CREDENTIALS =
-      """
-      # read /etc/etcd.env
-      set -eu
-      env=/etc/etcd.env
-      [ -r "$env" ] || { echo "there is no $env: no etcd runs here" >&2; exit 3; }
-      value() { sed -n "s/^$1=//p" "$env" | tail -n 1 | tr -d "\\"'"; }
-      first() { v=$(value "$1"); [ -n "$v" ] || v=$(value "$2"); echo "$v"; }
-      part() { echo "--- $1"; cat "$2" | base64 | tr -d '\\n'; echo; }
-      echo "--- etcd-servers"; first ETCDCTL_ENDPOINTS ETCD_ADVERTISE_CLIENT_URLS | base64 | tr -d '\\n'; echo
-      part etcd-cafile "$(first ETCDCTL_CACERT ETCD_TRUSTED_CA_FILE)"
-      part etcd-certfile "$(first ETCDCTL_CERT ETCD_CERT_FILE)"
-      part etcd-keyfile "$(first ETCDCTL_KEY ETCD_KEY_FILE)"
-      echo "--- etcd-http"; value ETCD_LISTEN_CLIENT_HTTP_URLS | base64 | tr -d '\\n'; echo
-      """;
+      Script.of("read /etc/etcd.env", "observe/host/etcd-credentials.sh").text();
 
-  public static final String ETCD_SERVERS = MANIFEST + "flag etcd-servers\n";
+  public static final String ETCD_SERVERS =
+      Script.of("read the API server's configuration", "observe/host/apiserver-flag.sh")
+          .then("flag etcd-servers")
+          .text();
 
   private final Host coordinator;
   private final String kubeconfig;
@@ -301,7 +268,7 @@ public final class LiveCluster implements AutoCloseable {
   ///
   /// @throws ObserveException if it can't be read, or not in time
   public ClusterState read() {
-    long reading = opened.timeouts().reading().toNanos();
+    long reading = TimeLimits.stretched(opened.timeouts().reading()).toNanos();
     long end = System.nanoTime() + reading;
     // A large cluster's list takes its time; only a page that doesn't come is a silence.
     AtomicLong pageEnd = new AtomicLong(end);

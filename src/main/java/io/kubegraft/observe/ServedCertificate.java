@@ -1,5 +1,6 @@
 package io.kubegraft.observe;
 
+import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +33,7 @@ public final class ServedCertificate implements AutoCloseable {
   /// @param localPort where 127.0.0.1 leads to who is asked
   /// @throws IOException if nobody answers, or no TLS
   public static ServedCertificate at(int localPort, Duration limit) throws IOException {
-    int millis = Math.toIntExact(limit.toMillis());
+    int millis = Math.toIntExact(TimeLimits.stretched(limit).toMillis());
     Socket plain = new Socket();
     try {
       plain.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), localPort), millis);

@@ -3,6 +3,7 @@ package io.kubegraft.observe;
 import io.kubegraft.cluster.UrlHost;
 import io.kubegraft.observe.etcd.EtcdGateways;
 import io.kubegraft.remote.Host;
+import io.kubegraft.time.TimeLimits;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -40,7 +41,7 @@ public final class ServerProbes implements AutoCloseable {
     return HttpClient.newBuilder()
         .sslContext(tls)
         .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(CONNECT)
+        .connectTimeout(TimeLimits.stretched(CONNECT))
         .executor(threads)
         .build();
   }

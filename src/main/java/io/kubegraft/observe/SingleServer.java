@@ -5,6 +5,7 @@ import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.Unanswered;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +51,7 @@ final class SingleServer implements AutoCloseable {
       HttpResponse<String> answer =
           http.send(
               HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + way.localPort() + path))
-                  .timeout(limit)
+                  .timeout(TimeLimits.stretched(limit))
                   .header("Content-Type", contentType)
                   .method(
                       method,

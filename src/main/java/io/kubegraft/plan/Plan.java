@@ -4,14 +4,21 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What shall happen. With refusals there are no steps: nothing is done.
@@ -81,6 +88,29 @@ public record Plan(
     return action instanceof Action.Join
         || action instanceof ControlPlaneAction.JoinControlPlane
         || action instanceof EtcdAction.AddLearner;
+  }
+
+  /// The steps of each part that has any, in the order in which they are shown.
+  public Map<Part, List<Step>> parts() {
+    List<Part> order = steps.stream().map(Step::part).distinct().toList();
+    // Steps of several new hosts are mixed in the list, so their parts are sorted.
+    Iterator<Part> sorted =
+        order.stream()
+            .filter(part -> part.phase().isOfGrowth())
+            .sorted(Comparator.comparing(Part::phase))
+            .iterator();
+    Map<Part, List<Step>> all = steps.stream().collect(Collectors.groupingBy(Step::part));
+    Map<Part, List<Step>> parts = new LinkedHashMap<>();
+    for (Part first : order) {
+      Part part = first.phase().isOfGrowth() ? sorted.next() : first;
+      parts.put(part, all.getOrDefault(part, List.of()));
+    }
+    return parts;
+  }
+
+  public boolean isWatched() {
+    return steps.stream()
+        .anyMatch(step -> step.action().handling().watched() == Handling.Watched.WITH_WATCH);
   }
 
   public boolean nothingToDo() {

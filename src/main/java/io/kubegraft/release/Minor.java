@@ -12,6 +12,8 @@ public record Minor(int major, int minor) implements Comparable<Minor> {
 
   private static final Pattern WRITTEN = Pattern.compile("v?([1-9]\\d?)\\.(0|[1-9]\\d{0,2})");
 
+  private static final Pattern SOMEWHERE = Pattern.compile("\\d+\\.\\d+");
+
   /// @param text such as `1.37` or `v1.37`
   public static Optional<Minor> parse(String text) {
     Matcher written = WRITTEN.matcher(text);
@@ -19,6 +21,12 @@ public record Minor(int major, int minor) implements Comparable<Minor> {
         ? Optional.of(
             new Minor(Integer.parseInt(written.group(1)), Integer.parseInt(written.group(2))))
         : Optional.empty();
+  }
+
+  /// The first one in a text, such as `v1.35.4-rc.0`, `3.6.16` or `containerd://2.2.9`.
+  public static Optional<Minor> in(String text) {
+    Matcher found = SOMEWHERE.matcher(text);
+    return found.find() ? parse(found.group()) : Optional.empty();
   }
 
   /// The one that may follow it in an upgrade.

@@ -1,5 +1,6 @@
 package io.kubegraft.remote;
 
+import io.kubegraft.time.Deadline;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -90,7 +91,7 @@ final class Attempt implements AttributeRepository {
     this.target = target;
     this.known = known;
     this.passwords = passwords;
-    this.deadline = Deadline.in(target.connectTimeout());
+    this.deadline = Deadline.exactly(target.connectTimeout());
     this.scan = scan;
     this.certificates = first && !scan && known.hasAuthority(target.check().called());
     this.guessing = first && !scan && known.isLong(target.check().called());

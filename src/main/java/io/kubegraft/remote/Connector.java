@@ -1,6 +1,7 @@
 package io.kubegraft.remote;
 
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -103,7 +104,7 @@ final class Connector implements AutoCloseable {
   }
 
   private ClientSession inTurn(Target target, Function<Deadline, ClientSession> way) {
-    Deadline deadline = Deadline.in(target.connectTimeout());
+    Deadline deadline = Deadline.exactly(target.connectTimeout());
     Semaphore ramp = ramp(target);
     try {
       if (!ramp.tryAcquire(deadline.nanos(), TimeUnit.NANOSECONDS)) {
@@ -184,7 +185,7 @@ final class Connector implements AutoCloseable {
     try {
       return jumps
           .computeIfAbsent(through.login() + " via " + through.via(), _ -> new Link(through, this))
-          .session(Deadline.in(SessionStart.longest(through)));
+          .session(Deadline.exactly(SessionStart.longest(through)));
     } catch (RemoteException e) {
       if (e.kind() != RemoteException.Kind.SILENT) {
         throw e;

@@ -3,6 +3,7 @@ package io.kubegraft.remote;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Deadline;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;

@@ -3,6 +3,7 @@ package io.kubegraft.remote;
 import io.kubegraft.problem.Shell;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -36,8 +37,20 @@ public interface Host {
     return output.stdout();
   }
 
+  default Output run(Script script, Duration deadline) {
+    return run(script.text(), deadline);
+  }
+
+  default String must(Script script, Duration deadline) {
+    return must(script.text(), deadline);
+  }
+
   /// The bytes of a file, or empty if there is none.
   Optional<byte[]> read(String path);
+
+  default Optional<String> readText(String path) {
+    return read(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+  }
 
   /// Owner, group and mode that a file has; a link's are those of what it leads to.
   default FileMode modeOf(String path) {

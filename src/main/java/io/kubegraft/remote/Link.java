@@ -1,6 +1,7 @@
 package io.kubegraft.remote;
 
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Deadline;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

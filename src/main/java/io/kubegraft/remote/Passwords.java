@@ -1,5 +1,6 @@
 package io.kubegraft.remote;
 
+import io.kubegraft.time.Deadline;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.kubegraft.remote;
 
+import io.kubegraft.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -76,7 +77,7 @@ final class SessionStart {
     } catch (IOException e) {
       return Optional.of(
           session.isOpen()
-              ? "no answer within " + Deadline.in(limit).said()
+              ? "no answer within " + Deadline.exactly(limit).said()
               : "it was closed: " + PlainWords.of(e));
     } finally {
       if (!answered) {

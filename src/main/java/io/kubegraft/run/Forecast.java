@@ -1,6 +1,7 @@
 package io.kubegraft.run;
 
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.Handling.Lane;
 import io.kubegraft.plan.step.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class Forecast implements Consumer<Event> {
   }
 
   private Duration played(Instant now) {
-    Map<Lanes.Lane, PriorityQueue<Duration>> places = new EnumMap<>(Lanes.Lane.class);
+    Map<Lane, PriorityQueue<Duration>> places = new EnumMap<>(Lane.class);
     Map<String, Duration> ends = new HashMap<>();
     Duration last = Duration.ZERO;
     for (Step step : steps) {
@@ -67,19 +68,19 @@ public final class Forecast implements Consumer<Event> {
   }
 
   private Duration end(
-      Step step, Duration ready, Map<Lanes.Lane, PriorityQueue<Duration>> places, Instant now) {
+      Step step, Duration ready, Map<Lane, PriorityQueue<Duration>> places, Instant now) {
     Duration takes = past.of(step).orElse(Duration.ZERO);
     Instant since = begun.get(step.id());
     if (since != null) {
       takes = later(Duration.ZERO, takes.minus(Duration.between(since, now)));
     }
-    Lanes.Lane lane = Lanes.Lane.of(step).line();
-    if (lane.places() == Integer.MAX_VALUE) {
+    Lane lane = step.lane() == Lane.ALONE_WITHOUT_JOINS ? Lane.ALONE : step.lane();
+    if (Lanes.places(lane) == Integer.MAX_VALUE) {
       return ready.plus(takes);
     }
     PriorityQueue<Duration> free = places.computeIfAbsent(lane, _ -> new PriorityQueue<>());
     // Whoever is at work has its place already.
-    Duration room = free.size() < lane.places() ? Duration.ZERO : free.remove();
+    Duration room = free.size() < Lanes.places(lane) ? Duration.ZERO : free.remove();
     Duration end = later(ready, room).plus(takes);
     free.add(end);
     return end;

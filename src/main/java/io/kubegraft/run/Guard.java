@@ -1,13 +1,12 @@
 package io.kubegraft.run;
 
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Handling.Guarded;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,18 +25,11 @@ public final class Guard implements Consumer<Step> {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Vitals vitals;
-  private final Duration patience;
-  private final Duration pause;
+  private final Clock clock;
 
-  public Guard(Vitals vitals) {
-    this(vitals, PATIENCE, PAUSE);
-  }
-
-  /// For tests, which have less patience.
-  Guard(Vitals vitals, Duration patience, Duration pause) {
+  public Guard(Vitals vitals, Clock clock) {
     this.vitals = vitals;
-    this.patience = patience;
-    this.pause = pause;
+    this.clock = clock;
   }
 
   /// What must be well.
@@ -57,12 +49,12 @@ public final class Guard implements Consumer<Step> {
     if (!isGuarded(step)) {
       return;
     }
-    boolean all = !(step.action() instanceof Action.Join);
-    long end = System.nanoTime() + patience(step).toNanos();
+    boolean all = guarded(step) != Guarded.BY_THE_COORDINATOR;
+    Deadline end = Deadline.in(patience(step), clock);
     List<Trouble> troubles = vitals.troubles(all);
-    while (!troubles.isEmpty() && System.nanoTime() < end) {
+    while (!troubles.isEmpty() && !end.passed()) {
       try {
-        Thread.sleep(pause);
+        clock.sleep(PAUSE);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw refusal(step, troubles);
@@ -74,15 +66,21 @@ public final class Guard implements Consumer<Step> {
     }
   }
 
-  /// What an upgrade that was killed has set going may still be restarting a server.
-  Duration patience(Step step) {
-    return step.action() instanceof UpgradeAction ? patience.multipliedBy(6) : patience;
+  private static Duration patience(Step step) {
+    return guarded(step) == Guarded.IF_IT_DISRUPTS_WITH_PATIENCE
+        ? PATIENCE.multipliedBy(6)
+        : PATIENCE;
+  }
+
+  private static Guarded guarded(Step step) {
+    return step.action().handling().guarded();
   }
 
   private static boolean isGuarded(Step step) {
-    return !(step.disrupts() instanceof Disruption.None)
-        || step.action() instanceof Action.Join
-        || step.action() instanceof ControlPlaneAction.JoinControlPlane;
+    return switch (guarded(step)) {
+      case IF_IT_DISRUPTS, IF_IT_DISRUPTS_WITH_PATIENCE -> step.disruptsSomething();
+      case ALWAYS, BY_THE_COORDINATOR -> true;
+    };
   }
 
   private static StepException refusal(Step step, List<Trouble> troubles) {

@@ -1,13 +1,10 @@
 package io.kubegraft.run;
 
-import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.CompanionAction;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.Disruption;
-import io.kubegraft.plan.step.EtcdAction;
-import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Handling.Lane;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -50,12 +47,12 @@ public final class Lanes {
 
   static final int COPIES = 64;
 
-  private final Semaphore joins = new Semaphore(Lane.JOINS.places(), true);
-  private final Semaphore alone = new Semaphore(Lane.ALONE.places(), true);
-  private final Semaphore proxies = new Semaphore(Lane.PROXIES.places(), true);
-  private final Semaphore drains = new Semaphore(Lane.DRAINS.places(), true);
-  private final PrioritySemaphore copies = new PrioritySemaphore(Lane.COPIES.places());
-  private final Semaphore etcdCopies = new Semaphore(Lane.ETCD_COPIES.places(), true);
+  private final Semaphore joins = new Semaphore(places(Lane.JOINS), true);
+  private final Semaphore alone = new Semaphore(places(Lane.ALONE), true);
+  private final Semaphore proxies = new Semaphore(places(Lane.PROXIES), true);
+  private final Semaphore drains = new Semaphore(places(Lane.DRAINS), true);
+  private final PrioritySemaphore copies = new PrioritySemaphore(places(Lane.COPIES));
+  private final Semaphore etcdCopies = new Semaphore(places(Lane.ETCD_COPIES), true);
   private final Supplier<Duration> apiLatency;
   private final Duration firstPause;
   private final Duration patience;
@@ -84,7 +81,7 @@ public final class Lanes {
   ///   for `passage` to see that there is nothing to do any more
   void through(Step step, int place, BooleanSupplier noLonger, Passage passage)
       throws InterruptedException {
-    switch (Lane.of(step)) {
+    switch (step.lane()) {
       case OPEN -> passage.run();
       case JOINS ->
           holding(
@@ -105,7 +102,7 @@ public final class Lanes {
           copies.leave();
         }
       }
-      case ALONE -> holding(alone, 1, passage);
+      case ALONE, ALONE_IF_IT_DISRUPTS -> holding(alone, 1, passage);
       case ALONE_WITHOUT_JOINS -> holding(alone, 1, () -> holding(joins, JOINS, passage));
     }
   }
@@ -120,56 +117,23 @@ public final class Lanes {
     }
   }
 
-  enum Lane {
-    OPEN(Integer.MAX_VALUE),
-    JOINS(Lanes.JOINS),
-    PROXIES(Lanes.PROXIES),
-    DRAINS(Lanes.DRAINS),
-    COPIES(Lanes.COPIES),
-    ETCD_COPIES(Lanes.ETCD_COPIES),
-    ALONE(1),
-    ALONE_WITHOUT_JOINS(1);
-
-    private final int places;
-
-    Lane(int places) {
-      this.places = places;
-    }
-
-    /// How many go through it at once.
-    int places() {
-      return places;
-    }
-
-    /// The lane whose places it takes.
-    Lane line() {
-      return this == ALONE_WITHOUT_JOINS ? ALONE : this;
-    }
-
-    static Lane of(Step step) {
-      return switch (step.action()) {
-        case Action.Join _ -> JOINS;
-        case Action.CopyNodeFiles _,
-            Action.LoadImages _,
-            UpgradeAction.SendRelease _,
-            UpgradeAction.CopyRelease _ ->
-            COPIES;
-        case EtcdAction.CopyEtcd _ -> ETCD_COPIES;
-        case ControlPlaneAction.UpdateProxy _, ControlPlaneAction.HaproxyServers _ -> PROXIES;
-        case RemovalAction.Drain _ -> DRAINS;
-        // The plan says which nodes are away together, and a control plane is away alone.
-        case UpgradeAction.Drain _, UpgradeAction.Kubelet _, CompanionAction.Containerd _ -> OPEN;
-        case ControlPlaneAction.UpdateApiServer _ -> ALONE_WITHOUT_JOINS;
-        case ControlPlaneAction.JoinControlPlane _ -> ALONE;
-        case Action _ -> step.disrupts() instanceof Disruption.None ? OPEN : ALONE;
-      };
-    }
+  /// How many go through a lane at once.
+  static int places(Lane lane) {
+    return switch (lane) {
+      case OPEN -> Integer.MAX_VALUE;
+      case ALONE, ALONE_IF_IT_DISRUPTS, ALONE_WITHOUT_JOINS -> 1;
+      case JOINS -> JOINS;
+      case PROXIES -> PROXIES;
+      case DRAINS -> DRAINS;
+      case COPIES -> COPIES;
+      case ETCD_COPIES -> ETCD_COPIES;
+    };
   }
 
   private void backOff(BooleanSupplier noLonger) throws InterruptedException {
-    long end = System.nanoTime() + patience.toNanos();
+    Deadline end = Deadline.in(patience);
     Duration pause = firstPause;
-    while (!noLonger.getAsBoolean() && slow() && System.nanoTime() < end) {
+    while (!noLonger.getAsBoolean() && slow() && !end.passed()) {
       nap(pause, noLonger);
       Duration twice = pause.multipliedBy(2);
       pause = twice.compareTo(LONGEST_PAUSE) < 0 ? twice : LONGEST_PAUSE;
@@ -180,18 +144,16 @@ public final class Lanes {
   /// fail with its words; a reading that failed must not take the whole run down.
   private boolean slow() {
     try {
-      return apiLatency.get().compareTo(SLOW) > 0;
+      return apiLatency.get().compareTo(TimeLimits.stretched(SLOW)) > 0;
     } catch (RuntimeException e) {
       return true;
     }
   }
 
   private static void nap(Duration pause, BooleanSupplier noLonger) throws InterruptedException {
-    long end = System.nanoTime() + pause.toNanos();
-    long left = pause.toNanos();
-    while (left > 0 && !noLonger.getAsBoolean()) {
-      Thread.sleep(Duration.ofNanos(Math.min(left, NAP.toNanos())));
-      left = end - System.nanoTime();
+    Deadline end = Deadline.exactly(pause);
+    while (!end.passed() && !noLonger.getAsBoolean()) {
+      Clock.SYSTEM.sleep(end.atMost(NAP).left());
     }
   }
 }

@@ -55,8 +55,8 @@ public final class LiveVitals implements Guard.Vitals {
     return troubles;
   }
 
-  /// Workers need no more than that etcd serves.
-  private static Optional<String> etcd(EtcdState state, boolean whole) {
+  /// What is wrong with etcd. Workers need no more than that it serves.
+  public static Optional<String> etcd(EtcdState state, boolean whole) {
     if (!whole) {
       return QuorumRule.mayRelyOn(state).map(why -> "not well enough: " + why);
     }

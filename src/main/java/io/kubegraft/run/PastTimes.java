@@ -1,11 +1,11 @@
 package io.kubegraft.run;
 
-import static java.util.Map.entry;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
+import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,24 +32,6 @@ public record PastTimes(Map<String, Duration> byKind, int runs) {
   /// Takes longer than a worker's join, and has the same kind.
   private static final String JOIN_CONTROL_PLANE = "join as control plane";
 
-  private static final Map<String, Integer> SECONDS_IN_THE_LAB =
-      Map.ofEntries(
-          entry("release", 15),
-          entry("programs", 10),
-          entry("images", 20),
-          entry("snapshot", 1),
-          entry("etcd-v2-off", 18),
-          entry("new-etcd", 20),
-          entry("control-plane", 50),
-          entry("new-coredns", 10),
-          entry("cordon", 1),
-          entry("drain", 7),
-          entry("new-runc", 1),
-          entry("new-containerd", 5),
-          entry("new-kubelet", 15),
-          entry("uncordon", 2),
-          entry("check", 0));
-
   public PastTimes {
     byKind = Map.copyOf(byKind);
   }
@@ -60,9 +42,14 @@ public record PastTimes(Map<String, Duration> byKind, int runs) {
 
   /// The same, with the lab's times for steps of an upgrade that no run here has done: for most
   /// clusters this machine sees the first one.
-  public PastTimes orOfTheLab() {
+  public PastTimes orOfTheLab(Plan plan) {
     Map<String, Duration> all = new HashMap<>();
-    SECONDS_IN_THE_LAB.forEach((kind, seconds) -> all.put(kind, Duration.ofSeconds(seconds)));
+    for (Step step : plan.steps()) {
+      Handling handling = step.action().handling();
+      handling
+          .usualSeconds()
+          .ifPresent(seconds -> all.put(handling.kind(), Duration.ofSeconds(seconds)));
+    }
     all.putAll(byKind);
     return new PastTimes(all, runs);
   }

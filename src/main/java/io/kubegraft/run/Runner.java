@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -110,11 +111,16 @@ public final class Runner {
   ///
   /// @return the hosts and how each ended
   public Map<String, HostEnd> run(Plan plan) {
+    return run(plan, Executors.newVirtualThreadPerTaskExecutor());
+  }
+
+  /// @param threads gets each step, in the order of the plan, and is closed at the end
+  public Map<String, HostEnd> run(Plan plan, ExecutorService threads) {
     Map<String, Handle> handles = new LinkedHashMap<>();
     plan.steps().forEach(step -> handles.put(step.id(), new Handle(step, handles.size())));
     Map<String, Future<?>> futures = new HashMap<>();
     try (ProgressReports reports = new ProgressReports(this::emit, silence);
-        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        threads) {
       handles.forEach((id, handle) ->
           futures.put(
               id,

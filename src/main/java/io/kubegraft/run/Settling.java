@@ -6,6 +6,7 @@ import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -33,7 +34,7 @@ public final class Settling {
     this.pause = pause;
   }
 
-  boolean hasWaited() {
+  public boolean hasWaited() {
     return waited;
   }
 
@@ -43,23 +44,24 @@ public final class Settling {
   }
 
   /// Looks until what it sees is settled. When time is up, the last look counts, also a failed one.
-  <T> T look(Supplier<T> look, Predicate<T> settled) {
-    long end = System.nanoTime() + limit.toNanos();
+  public <T> T look(Supplier<T> look, Predicate<T> settled) {
+    Deadline end = Deadline.in(limit);
     while (true) {
       try {
         T seen = look.get();
-        if (System.nanoTime() > end || settled.test(seen)) {
+        if (end.passed() || settled.test(seen)) {
           return seen;
         }
       } catch (OutageException | ObserveException | KubernetesClientException e) {
-        if (!mayBeARestart(e) || System.nanoTime() > end) {
+        if (!mayBeARestart(e) || end.passed()) {
           throw e;
         }
       }
       if (!waited) {
         waited = true;
         note.accept(
-            "waiting up to %d s for servers that may be restarting".formatted(limit.toSeconds()));
+            "waiting up to %d s for servers that may be restarting"
+                .formatted(end.total().toSeconds()));
       }
       Waiting.pause(pause, "interrupted while the cluster was read", Next.apply());
     }

@@ -47,7 +47,7 @@ public final class SiblingSurvey {
   private final long begun = System.nanoTime();
 
   /// Begins to read the siblings.
-  SiblingSurvey(Fleet fleet, List<Siblings.Group> groups, ClusterState state) {
+  public SiblingSurvey(Fleet fleet, List<Siblings.Group> groups, ClusterState state) {
     this.fleet = fleet;
     this.groups = groups;
     groups.stream()
@@ -63,7 +63,7 @@ public final class SiblingSurvey {
   }
 
   /// By newcomer.
-  Map<String, Comparison> finish(int forks) {
+  public Map<String, Comparison> finish(int forks) {
     long now = System.nanoTime();
     long end = now + (now - begun) + PATIENCE.toNanos();
     Map<String, Comparison> comparisons = new TreeMap<>();

@@ -9,6 +9,7 @@ import io.kubegraft.observe.ServerProbes;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -250,7 +251,8 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   public synchronized List<String> red() {
     return Stream.concat(
             Stream.of(apiClient, etcdClient).flatMap(w -> w.silentFor(Duration.ZERO).stream()),
-            endpoints().flatMap(watched -> watched.silentFor(PATIENCE).stream()))
+            endpoints()
+                .flatMap(watched -> watched.silentFor(TimeLimits.stretched(PATIENCE)).stream()))
         .toList();
   }
 

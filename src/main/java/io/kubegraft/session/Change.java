@@ -11,6 +11,7 @@ import io.kubegraft.plan.PlanDifference;
 import io.kubegraft.plan.RequiredServers;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
 import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Guard;
@@ -19,20 +20,16 @@ import io.kubegraft.run.LiveVitals;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.run.Watch;
-import io.kubegraft.view.cluster.Proof;
-import io.kubegraft.view.cluster.ProofText;
+import io.kubegraft.time.Clock;
 import io.kubegraft.view.plan.PlanJson;
 import io.kubegraft.view.plan.PlanText;
-import io.kubegraft.view.run.RunLog;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /// A change of the cluster from its plan to its proof: shows it, asks, does it, watches it, proves
@@ -41,37 +38,22 @@ public final class Change {
   private final OutputFormat output;
   private final RunSettings options;
   private final InventoryCommand operated;
-  private final Planning planning;
+  private final Operation<?> operation;
+  private final Optional<AgreedPlan> agreed;
   private final PastTimes past = Forecasts.past();
-
-  /// What is to be done.
-  public interface Planning {
-    Session.Planned plan(Session session);
-
-    /// The same once more, from the cluster as it is now.
-    Session.Planned again(Session session, Session.Planned before);
-
-    /// The command that shows the plan and does nothing.
-    Next look();
-
-    /// The command that carries it out, with more options.
-    default Next with(String options) {
-      return Next.applyWith(options);
-    }
-
-    /// Whether the operator has agreed to just this plan before.
-    default boolean isAgreed() {
-      return false;
-    }
-  }
 
   /// @param operated the command
   public Change(
-      OutputFormat output, RunSettings options, InventoryCommand operated, Planning planning) {
+      OutputFormat output,
+      RunSettings options,
+      InventoryCommand operated,
+      Operation<?> operation,
+      Optional<AgreedPlan> agreed) {
     this.output = output;
     this.options = options;
     this.operated = operated;
-    this.planning = planning;
+    this.operation = operation;
+    this.agreed = agreed;
   }
 
   /// @param opening opens the session, and first does what it is given
@@ -83,14 +65,14 @@ public final class Change {
         Locking locking = locking(session.cluster().api())) {
       // First: while another run changes the cluster, a plan is old before it is read.
       locking.begin(holder("not started"));
-      Session.Planned planned = planning.plan(session);
+      Planned planned = asAgreed(Planned.of(operation, session));
       Plan plan = planned.plan();
       show(plan);
       if (!plan.refusals().isEmpty()) {
         return ExitCode.REFUSED;
       }
       if (plan.steps().isEmpty()) {
-        clearUp(session, planned.findings().state(), locking);
+        clearUp(session, planned.state(), locking);
         return plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
       }
       confirm();
@@ -98,9 +80,18 @@ public final class Change {
     }
   }
 
+  private Planned asAgreed(Planned planned) {
+    return agreed.map(it -> it.same(planned)).orElse(planned);
+  }
+
+  /// The same command with more options.
+  private Next with(String more) {
+    return agreed.map(it -> Next.here(it.typed() + " " + more)).orElse(Next.applyWith(more));
+  }
+
   private Locking locking(KubeApi api) {
     String yes = options.yes() ? " --yes" : "";
-    return new Locking(api, options.breakLock(), consent(), planning.with("--break-lock" + yes));
+    return new Locking(api, options.breakLock(), consent(), with("--break-lock" + yes));
   }
 
   /// A run that was killed when its last step was done has left its lock, and what its watch wrote.
@@ -129,12 +120,12 @@ public final class Change {
   }
 
   private void confirm() {
-    if (!planning.isAgreed()) {
-      Next yes = planning.with("--yes").as("if the plan is what you want");
+    if (agreed.isEmpty()) {
+      Next yes = with("--yes").as("if the plan is what you want");
       consent()
           .ask(
               "Type yes to apply: ",
-              output.format() == Views.Format.JSON ? planning.look().then(yes) : yes);
+              output.format() == Views.Format.JSON ? operation.planCommand().then(yes) : yes);
     }
   }
 
@@ -142,57 +133,38 @@ public final class Change {
     return new Consent(options.yes(), output.format());
   }
 
-  private int run(
-      Session session, Session.Planned planned, Path root, Browser browser, Locking locking) {
-    // Closed last: an interrupted run still gets to say what it did.
-    try (Interruption interruption = new Interruption();
-        RunFolder folder = RunFolder.create(root, Instant.now());
-        Logs.Kept _ = Logs.keepIn(folder.path().resolve("log.txt"));
-        ClusterLock lock = locking.acquire(holder(folder.id()));
-        // Before the folder: so it shows the run's end, too.
+  private int run(Session session, Planned planned, Path root, Browser browser, Locking locking) {
+    Operator operator = operated.operator();
+    try (RecordedRun run = new RecordedRun(root, output, operator);
+        ClusterLock lock = locking.acquire(holder(run.id()));
+        // Closed before the run's folder: so it shows the run's end, too.
         browser) {
       session.cluster().api().trialPods().deleteAll();
-      Session.Planned current = asItIsNow(session, planned);
+      Planned current = asItIsNow(planned);
       Plan plan = current.plan();
       if (plan.steps().isEmpty()) {
-        Watching.clear(session, current.findings().state());
+        Watching.clear(session, current.state());
         return plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
       }
-      folder.write(
-          RunFolder.PLAN, PlanJson.renderWithFiles(plan, operated.operator(), Optional.empty()));
-      Reporting reporting = new Reporting(folder, operated.operator());
-      reporting.begin(session, plan, current.findings().state());
-      browser.show(Routes.of(folder.id()), output.people());
-      RunLog log = new RunLog();
-      Journal journal = new Journal(folder, operated.operator());
-      Optional<Watch> watch = Watching.begin(session, plan, current.findings().state());
-      watch.ifPresent(open -> open.tell(journal::felt));
+      run.begin(session.spec(), plan, Optional.of(() -> session.diagram(current.state())));
+      browser.show(Routes.of(run.id()), output.people());
+      Optional<Watch> watch = Watching.begin(session, plan, current.state());
       Event.RunResult result;
-      try {
-        result = carryOut(session, current, folder.id(), journal, lock, log, interruption, watch);
+      try (LiveProbes probes = new LiveProbes(session.cluster(), session.forks())) {
+        result = run.carryOut(plan, past, means(session, current, probes, lock, watch));
       } finally {
         watch.ifPresent(Watch::close);
       }
-      Proof proof = new Proving(session).prove(log, result, watch.map(Watch::felt));
-      output.print(format ->
-          switch (format) {
-            case TEXT ->
-                ProofText.render(
-                    proof, Views.look(Terminal.Stream.OUT, System.getenv(), operated.operator()));
-            case JSON -> ProofText.json(proof, operated.operator());
-          });
-      StoppedException.ifNotWritten(journal, result);
-      reporting.end(proof, output.people());
-      StoppedException.ifLost(lock::lost, result);
-      return Results.exitCode(result);
+      return run.end(
+          result, run.prove(session, result, watch.map(Watch::felt)), operator, lock::lost);
     }
   }
 
   /// Time has passed since the plan was made: for a look at it, or for another run to end. Behind
   /// the lock it is made once more. What comes out otherwise is said; with `--yes`, or where only
   /// less is left to do than was confirmed, the plan as it is now is shown and carried out.
-  private Session.Planned asItIsNow(Session session, Session.Planned planned) {
-    Session.Planned again = planning.again(session, planned);
+  private Planned asItIsNow(Planned planned) {
+    Planned again = asAgreed(planned.again().get());
     Plan now = again.plan();
     PlanDifference difference = PlanDifference.between(planned.plan(), now);
     if (difference.isNone()) {
@@ -205,45 +177,38 @@ public final class Change {
       throw new RefusedException(
           Code.PLAN_CHANGED,
           changed + "\nNothing was changed",
-          planning.look().as("shows the new plan"));
+          operation.planCommand().as("shows the new plan"));
     }
     System.err.println("Note: " + changed);
     show(now);
     return again;
   }
 
-  private Event.RunResult carryOut(
+  private RecordedRun.Means means(
       Session session,
-      Session.Planned planned,
-      String run,
-      Journal journal,
+      Planned planned,
+      LiveProbes probes,
       ClusterLock lock,
-      RunLog log,
-      Interruption interruption,
       Optional<Watch> watch) {
     Plan plan = planned.plan();
-    Set<String> down = RequiredServers.down(plan, planned.findings().state());
-    LiveProbes probes = new LiveProbes(session.cluster(), session.forks());
-    PlanExecution.Means means =
-        new PlanExecution.Means(
+    WorkFactory works =
+        new WorkFactory(
             session.fleet(),
-            session.forks(),
-            new WorkFactory(
-                    session.fleet(),
-                    session.cluster(),
-                    CopyRoutes.of(plan.steps(), planned.findings().state(), options.copyLimit()),
-                    probes,
-                    down,
-                    host -> proxy(session, host))
-                ::workFor,
-            new Lanes(() -> latency(session)),
-            lock::lost,
-            new Guard(new LiveVitals(session.cluster(), watch, RequiredServers.deadMembers(plan))));
-    try (probes) {
-      return new PlanExecution(
-              output.format(), operated.operator(), past, run, journal, log, interruption, watch)
-          .carryOut(plan, means);
-    }
+            session.cluster(),
+            CopyRoutes.of(plan.steps(), planned.state(), options.copyLimit()),
+            probes,
+            RequiredServers.down(plan, planned.state()),
+            host -> proxy(session, host));
+    return new RecordedRun.Means(
+        session.fleet(),
+        session.forks(),
+        works::workFor,
+        new Lanes(() -> latency(session)),
+        lock::lost,
+        new Guard(
+            new LiveVitals(session.cluster(), watch, RequiredServers.deadMembers(plan)),
+            Clock.SYSTEM),
+        watch);
   }
 
   private static ProxyVariables proxy(Session session, String host) {
@@ -252,12 +217,12 @@ public final class Change {
   }
 
   private static Duration latency(Session session) {
-    long begin = System.nanoTime();
+    long begin = Clock.SYSTEM.nanos();
     session.cluster().api().version();
-    return Duration.ofNanos(System.nanoTime() - begin);
+    return Clock.SYSTEM.since(begin);
   }
 
-  static String holder(String run) {
+  public static String holder(String run) {
     return "%s, process %s, run %s"
         .formatted(CurrentUser.userAtMachine(), ProcessHandle.current().pid(), run);
   }

@@ -2,6 +2,7 @@ package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.diagram.Diagram;
+import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryException;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.report.Overview;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster for people who go on looking: read afresh when somebody looks and the last reading
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterWindow implements AutoCloseable {
   private static final Duration FRESH = Duration.ofSeconds(10);
 
-  private final InventorySource inventory;
+  private final Supplier<Inventory> inventory;
   private final HostLogins ssh;
   private final InventoryCommand operated;
   private final Function<Exception, Problem> telling;
@@ -32,7 +34,7 @@ public final class ClusterWindow implements AutoCloseable {
 
   /// @param telling what is said of what went wrong
   public ClusterWindow(
-      InventorySource inventory,
+      Supplier<Inventory> inventory,
       HostLogins ssh,
       InventoryCommand operated,
       Function<Exception, Problem> telling) {
@@ -56,7 +58,7 @@ public final class ClusterWindow implements AutoCloseable {
     try {
       Session open = session;
       if (open == null) {
-        open = Session.look(inventory, ssh);
+        open = Session.look(inventory.get(), ssh);
         session = open;
       }
       last = Optional.of(read(open));
@@ -82,10 +84,7 @@ public final class ClusterWindow implements AutoCloseable {
     ClusterState state = open.cluster().read();
     StatusText.Status status = StatusReading.of(open, state, Map.of());
     return new Overview.Seen(
-        Optional.of(
-            Diagram.of(open.spec(), state, open.cluster().api().configMaps().kubeProxyServer())),
-        StatusText.render(status, look(operated)),
-        status.now());
+        Optional.of(open.diagram(state)), StatusText.render(status, look(operated)), status.now());
   }
 
   private static Look look(InventoryCommand operated) {

@@ -33,7 +33,7 @@ public final class Forecasts {
         .or(() ->
             UpgradeWay.of(plan).versions().isEmpty()
                 ? Optional.empty()
-                : new Forecast(plan, past.orOfTheLab())
+                : new Forecast(plan, past.orOfTheLab(plan))
                     .left(Instant.EPOCH)
                     .map(time -> new Expected(time, 0)));
   }

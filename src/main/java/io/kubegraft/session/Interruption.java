@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /// those in hand come to their end, the journal is written, and only then does the program end,
 /// with 130 (143 for SIGTERM, 129 for a terminal that went away). A second Ctrl-C breaks off those
 /// in hand as well.
-final class Interruption implements AutoCloseable {
+public final class Interruption implements AutoCloseable {
   private final CountDownLatch ended = new CountDownLatch(1);
   private final Thread hook;
   private final Optional<TerminalSignal> keys;
@@ -20,7 +20,7 @@ final class Interruption implements AutoCloseable {
   private Consumer<String> voice = text -> System.err.println("\n" + text);
   private int happened;
 
-  Interruption() {
+  public Interruption() {
     this.keys = TerminalSignal.each("INT", this::pressed);
     this.hook =
         new Thread(
@@ -91,7 +91,7 @@ final class Interruption implements AutoCloseable {
   }
 
   /// From now on an interruption is passed on to a thread.
-  synchronized void stops(Thread thread) {
+  public synchronized void stops(Thread thread) {
     voice = _ -> System.err.println("\nInterrupted.");
     reaction = thread::interrupt;
     if (happened > 0) {

@@ -6,11 +6,12 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.ClusterLock.Holder;
 import io.kubegraft.run.ClusterLock.LockedException;
+import io.kubegraft.view.run.Views;
 import java.util.Optional;
 
 /// Takes the cluster's lock for a run; from another run only if the operator says so after he has
 /// seen whose it is. Then it is taken at once, so that nothing goes on while a plan is made.
-final class Locking implements AutoCloseable {
+public final class Locking implements AutoCloseable {
   private final KubeApi api;
   private final boolean wanted;
   private final Consent consent;
@@ -25,6 +26,12 @@ final class Locking implements AutoCloseable {
     this.wanted = wanted;
     this.consent = consent;
     this.breaking = breaking;
+  }
+
+  /// For a command that never takes the lock from another run.
+  public static ClusterLock acquire(KubeApi api, String name) {
+    return new Locking(api, false, new Consent(false, Views.Format.TEXT), Next.none())
+        .acquire(name);
   }
 
   /// Before anything is planned: refuses if another run is at work, or takes its lock.

@@ -1,6 +1,5 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
@@ -30,15 +29,7 @@ final class Reporting {
   }
 
   /// What can't be found out any more when the run has begun.
-  void begin(Session session, Plan plan, ClusterState state) {
-    begin(
-        session.spec(),
-        () ->
-            Diagram.of(
-                session.spec(), state, session.cluster().api().configMaps().kubeProxyServer()),
-        plan);
-  }
-
+  ///
   /// @param drawn the cluster before the run
   void begin(ClusterSpec spec, Supplier<Diagram> drawn, Plan plan) {
     try {
@@ -63,11 +54,7 @@ final class Reporting {
   /// What the plan could not foresee.
   void seen(Session session) {
     try {
-      Diagram after =
-          Diagram.of(
-              session.spec(),
-              session.cluster().read(),
-              session.cluster().api().configMaps().kubeProxyServer());
+      Diagram after = session.diagram(session.cluster().read());
       setting.ifPresent(begun -> folder.write(RunFolder.SETTING, begun.seen(after).json()));
     } catch (RuntimeException e) {
       LOG.log(System.Logger.Level.WARNING, "the report will not show the cluster as it is now", e);

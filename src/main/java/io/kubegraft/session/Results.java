@@ -4,6 +4,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.run.Event;
@@ -34,7 +35,9 @@ public final class Results {
       boolean leaver = plan.leavers().contains(host);
       boolean serves =
           plan.steps().stream()
-              .filter(step -> step.host().equals(host) && !step.action().bringsUpToDate())
+              .filter(step ->
+                  step.host().equals(host)
+                      && step.action().handling().purpose() == Handling.Purpose.CHANGES_HOST)
               .noneMatch(step -> undone.contains(step.id()));
       boolean all = end.getValue() == HostEnd.GRAFTED;
       if (newcomer && serves) {

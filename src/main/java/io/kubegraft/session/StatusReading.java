@@ -9,7 +9,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
 import io.kubegraft.plan.controlplane.SingleEndpoint;
 import io.kubegraft.plan.role.EtcdHosts;
-import io.kubegraft.run.EndpointSurvey;
+import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.view.cluster.StatusText;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -62,7 +62,7 @@ public final class StatusReading {
         session.cluster().api().runAtWork(),
         session.cluster().api().time().instant(),
         Map.of(),
-        EndpointSurvey.use(session.cluster(), state)
+        SharedSurvey.endpointUse(session.cluster(), state)
             .flatMap(use -> SingleEndpoint.trouble(state, use)));
   }
 

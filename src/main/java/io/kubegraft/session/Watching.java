@@ -8,9 +8,6 @@ import io.kubegraft.observe.DerivedReader;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.EtcdAction;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.run.Watch;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +19,7 @@ final class Watching {
   private Watching() {}
 
   static Optional<Watch> begin(Session session, Plan plan, ClusterState state) {
-    boolean touches =
-        plan.steps().stream()
-            .anyMatch(step ->
-                step.action() instanceof EtcdAction
-                    || step.action() instanceof ControlPlaneAction
-                    || step.action() instanceof UpgradeAction);
-    if (!touches) {
+    if (!plan.isWatched()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.operation.fetch.AskedRelease;
+import io.kubegraft.operation.fetch.FetchFromNode;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.Companions;

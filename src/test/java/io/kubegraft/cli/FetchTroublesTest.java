@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;

@@ -10,6 +10,8 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
+import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.HostsToRead;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Scope;

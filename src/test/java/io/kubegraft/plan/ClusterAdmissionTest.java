@@ -14,6 +14,7 @@ import io.kubegraft.cluster.Prerequisites;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.host.NodeSetupProbe;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.LeftOut;

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 public final class Clusters {
   public static final String CONTROL_PLANE_LABEL = "node-role.kubernetes.io/master";
 
-  static final String KUBELET_UNIT =
+  public static final String KUBELET_UNIT =
       """
       [Service]
       EnvironmentFile=-/etc/kubernetes/kubelet.env
@@ -48,45 +48,46 @@ public final class Clusters {
       \t\t$KUBELET_ARGS
       """;
 
-  String kubeletEnv = "KUBELET_HOSTNAME=\"--hostname-override=@NODE@\"\n";
+  public String kubeletEnv = "KUBELET_HOSTNAME=\"--hostname-override=@NODE@\"\n";
 
   /// The donors' kubelets; like the cluster where it is empty.
-  String kubelet = "";
+  public String kubelet = "";
 
   /// The kubeadm beside them, if it says.
-  String donorsKubeadm = "";
+  public String donorsKubeadm = "";
 
-  boolean servingCertificates;
-  Health api = Health.healthy();
-  Health etcd = Health.healthy();
+  public boolean servingCertificates;
+  public Health api = Health.healthy();
+  public Health etcd = Health.healthy();
   public List<String> endpoints = List.of("https://10.200.70.11:2379");
-  Optional<String> etcdCertFile = Optional.of("/etc/ssl/etcd/ssl/node-k8s-node1.pem");
-  String version = "v1.20.2";
-  String configApiVersion = "kubeadm.k8s.io/v1beta2";
-  String etcdVersion = "3.4.23";
-  String coordinator = "k8s-node1";
-  boolean caKey = true;
-  final Set<String> clusterIds = new TreeSet<>(Set.of("abc"));
+  public Optional<String> etcdCertFile = Optional.of("/etc/ssl/etcd/ssl/node-k8s-node1.pem");
+  public String version = "v1.20.2";
+  public String configApiVersion = "kubeadm.k8s.io/v1beta2";
+  public String etcdVersion = "3.4.23";
+  public String coordinator = "k8s-node1";
+  public boolean caKey = true;
+  public final Set<String> clusterIds = new TreeSet<>(Set.of("abc"));
   public final List<EtcdMember> members = new ArrayList<>();
-  final List<ApiServer> servers = new ArrayList<>();
-  final List<String> certSans = new ArrayList<>(List.of("localhost", "k8s-node1", "10.200.70.11"));
+  public final List<ApiServer> servers = new ArrayList<>();
+  public final List<String> certSans =
+      new ArrayList<>(List.of("localhost", "k8s-node1", "10.200.70.11"));
   public Map<Component.Name, Component> kubeadm = Map.of();
   public Map<Component.Name, Component> running = Map.of();
-  final Map<String, ControlPlaneModel> controlPlanes = new HashMap<>();
-  final Map<String, EtcdModel> etcdModels = new HashMap<>();
-  final Map<String, String> troubles = new HashMap<>();
-  String podSubnet = "10.233.64.0/18";
-  String runtime = "containerd://1.6.20";
-  Map<String, String> packages = Map.of();
-  String proxy = "/etc/nginx/nginx.conf";
-  String donorKernel = "6.1.0-28-amd64";
-  Optional<String> endpoint = Optional.of("10.200.70.11:6443");
+  public final Map<String, ControlPlaneModel> controlPlanes = new HashMap<>();
+  public final Map<String, EtcdModel> etcdModels = new HashMap<>();
+  public final Map<String, String> troubles = new HashMap<>();
+  public String podSubnet = "10.233.64.0/18";
+  public String runtime = "containerd://1.6.20";
+  public Map<String, String> packages = Map.of();
+  public String proxy = "/etc/nginx/nginx.conf";
+  public String donorKernel = "6.1.0-28-amd64";
+  public Optional<String> endpoint = Optional.of("10.200.70.11:6443");
   public final Map<String, String> osImages = new HashMap<>();
   public final Map<String, Node> nodes = new LinkedHashMap<>();
-  final List<DaemonSet> daemonSets = new ArrayList<>();
-  final LinkedHashMap<String, HostState> hosts = new LinkedHashMap<>();
+  public final List<DaemonSet> daemonSets = new ArrayList<>();
+  public final LinkedHashMap<String, HostState> hosts = new LinkedHashMap<>();
   public final Map<String, NodeModel> models = new HashMap<>();
-  NodeModel.Settings settings = NodeModel.Settings.NONE;
+  public NodeModel.Settings settings = NodeModel.Settings.NONE;
 
   public Clusters() {
     node("k8s-node1", 11, Map.of(CONTROL_PLANE_LABEL, ""), List.of());
@@ -117,7 +118,7 @@ public final class Clusters {
     return member(name, last, false, etcd);
   }
 
-  Clusters member(String name, int last, boolean learner, Health health) {
+  public Clusters member(String name, int last, boolean learner, Health health) {
     boolean started = !name.isEmpty();
     members.add(
         new EtcdMember(
@@ -138,13 +139,13 @@ public final class Clusters {
     return server(node, last, etcdServers, Health.healthy());
   }
 
-  Clusters server(String node, int last, List<String> etcdServers, Health ready) {
+  public Clusters server(String node, int last, List<String> etcdServers, Health ready) {
     servers.removeIf(server -> server.node().equals(node));
     servers.add(new ApiServer(node, Optional.of("10.200.70." + last), 6443, etcdServers, ready));
     return this;
   }
 
-  Clusters controlPlane(String host, List<String> sans) {
+  public Clusters controlPlane(String host, List<String> sans) {
     controlPlanes.put(
         host,
         new ControlPlaneModel(
@@ -169,7 +170,7 @@ public final class Clusters {
   }
 
   /// What a control plane does for the API's one address.
-  Clusters front(String host, ApiFront front) {
+  public Clusters front(String host, ApiFront front) {
     controlPlanes.computeIfPresent(host, (_, it) -> with(it, it.servers(), front));
     return this;
   }
@@ -191,7 +192,7 @@ public final class Clusters {
   }
 
   /// Where one of a control plane's kubeconfigs points.
-  Clusters kubeconfig(String host, String name, String server) {
+  public Clusters kubeconfig(String host, String name, String server) {
     controlPlanes.computeIfPresent(
         host,
         (_, it) -> {
@@ -202,12 +203,12 @@ public final class Clusters {
     return this;
   }
 
-  Clusters etcdModel(String host) {
+  public Clusters etcdModel(String host) {
     return etcdModel(host, "");
   }
 
   /// @param peers `ETCD_INITIAL_CLUSTER`, or empty for none
-  Clusters etcdModel(String host, String peers) {
+  public Clusters etcdModel(String host, String peers) {
     etcdModels.put(
         host,
         new EtcdModel(
@@ -243,11 +244,11 @@ public final class Clusters {
     return environment;
   }
 
-  static String machineId(int last) {
+  public static String machineId(int last) {
     return String.format("%032d", last);
   }
 
-  static DaemonSet daemonSet(String name, String image) {
+  public static DaemonSet daemonSet(String name, String image) {
     return new DaemonSet(
         "kube-system",
         name,
@@ -293,7 +294,7 @@ public final class Clusters {
   }
 
   /// The same, spoiled in something.
-  Clusters seen(String name, int last, Consumer<Sample> spoil) {
+  public Clusters seen(String name, int last, Consumer<Sample> spoil) {
     return seen(
         name,
         Sample.facts(facts -> {
@@ -306,12 +307,12 @@ public final class Clusters {
   }
 
   /// A host whose graft was begun: a node with our taint, and the cluster's CA on the host.
-  Clusters begun(String name, int last) {
+  public Clusters begun(String name, int last) {
     return node(name, last, Map.of(), List.of(Grafting.TAINT))
         .seen(name, last, facts -> facts.kubeletCa = Optional.of(Sample.CA));
   }
 
-  Clusters seen(String name, HostFacts facts) {
+  public Clusters seen(String name, HostFacts facts) {
     hosts.put(name, new HostState.Seen(facts));
     return this;
   }
@@ -324,7 +325,7 @@ public final class Clusters {
     return this;
   }
 
-  Clusters donor(String name) {
+  public Clusters donor(String name) {
     return donor(
         name,
         List.of(
@@ -335,14 +336,14 @@ public final class Clusters {
   }
 
   /// What makes it a node, at an address that the name says nothing of.
-  Clusters model(String name, int last) {
+  public Clusters model(String name, int last) {
     HostState host = hosts.get(name);
     donor(name, List.of("k8s.gcr.io/pause:3.2"), last);
     hosts.put(name, Objects.requireNonNull(host));
     return this;
   }
 
-  Clusters donor(String name, List<String> images) {
+  public Clusters donor(String name, List<String> images) {
     return donor(name, images, Integer.parseInt(name.substring(name.length() - 1)) + 10);
   }
 

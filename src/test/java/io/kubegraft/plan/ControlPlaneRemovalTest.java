@@ -8,6 +8,7 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Sample;
+import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.step.ControlPlaneAction;

@@ -11,9 +11,11 @@ import io.kubegraft.diagram.Part;
 import io.kubegraft.diagram.State;
 import io.kubegraft.diagram.Svg;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.view.DiagramText;
@@ -58,7 +60,7 @@ class DiagramOfTheStoryTest {
     cluster.node("k8s-node2", 12, Map.of(Clusters.CONTROL_PLANE_LABEL, ""), List.of());
     Diagram now = Diagram.of(Specs.example("1-start.ini"), cluster.state(), LOCAL_PROXY);
     EtcdAction promote = new EtcdAction.Promote("etcd2", "https://10.200.70.12:2380");
-    Step step = new StepList().add("k8s-node2", promote, "", List.of());
+    Step step = new StepList().in(Phase.WORKERS).add("k8s-node2", promote, "", List.of());
     Plan plan = new Plan(List.of(step), List.of(), List.of(), List.of(), new TreeSet<>());
 
     Machine machine = now.after(Specs.example("1-start.ini"), plan).machines().get(1);

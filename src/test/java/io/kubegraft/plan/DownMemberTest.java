@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;

@@ -9,6 +9,7 @@ import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.endpoint.EndpointChange;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Step;

@@ -7,6 +7,7 @@ import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.cluster.Site;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.node.FirstWorker;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;

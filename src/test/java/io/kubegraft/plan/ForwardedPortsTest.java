@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Scope;
 import java.io.IOException;

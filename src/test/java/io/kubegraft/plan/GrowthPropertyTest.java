@@ -58,7 +58,7 @@ class GrowthPropertyTest {
   Stream<DynamicTest> partByPartNoStepComesBeforeWhatItNeeds() {
     return plans((_, plan) -> {
       Set<String> done = new HashSet<>();
-      Phase.parts(plan)
+      plan.parts()
           .forEach((part, steps) -> {
             Set<String> earlier = Set.copyOf(done);
             for (Step step : steps) {

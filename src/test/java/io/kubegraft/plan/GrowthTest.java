@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.role.Scope;

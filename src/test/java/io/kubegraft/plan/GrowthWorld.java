@@ -5,6 +5,8 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.plan.grow.HostsToRead;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Models;
@@ -279,7 +281,7 @@ final class GrowthWorld {
 
   /// The inventory stays the same.
   private ClusterSpec inOrder() {
-    ClusterSpec spec = known.orElseGet(() -> spec(new Random(), false));
+    ClusterSpec spec = known.orElseGet(() -> spec(new Random(0), false));
     known = Optional.of(spec);
     return spec;
   }

@@ -2,6 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.role.Scope;

@@ -3,6 +3,7 @@ package io.kubegraft.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.HostsToRead;
 import io.kubegraft.plan.role.Scope;
 import java.util.List;
 import java.util.Map;

@@ -6,6 +6,8 @@ import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Resources;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.HostsToRead;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Step;

@@ -7,6 +7,7 @@ import io.kubegraft.cluster.HostFacts.Resolver;
 import io.kubegraft.cluster.Site;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.host.HostProbe;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action.Finish;
 import io.kubegraft.plan.step.Note;

@@ -2,6 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Note;

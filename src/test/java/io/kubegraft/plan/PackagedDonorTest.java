@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;

@@ -2,10 +2,12 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -127,6 +129,8 @@ class PlanDifferenceTest {
   }
 
   private static Step step(String host, String unit, String why) {
-    return new StepList().add(host, new Action.StartRuntime(unit), why, List.of());
+    return new StepList()
+        .in(Phase.WORKERS)
+        .add(host, new Action.StartRuntime(unit), why, List.of());
   }
 }

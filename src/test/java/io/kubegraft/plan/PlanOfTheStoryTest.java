@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.view.Golden;

@@ -9,6 +9,7 @@ import io.kubegraft.cluster.Linked;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.OwnName;
 import io.kubegraft.plan.host.Sample;

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// What tests ask of plans.
-final class Plans {
+public final class Plans {
   private Plans() {}
 
-  static void assertRefused(Plan plan, String because) {
+  public static void assertRefused(Plan plan, String because) {
     assertThat(plan.steps()).isEmpty();
     assertThat(plan.refusals())
         .anySatisfy(refusal -> {
@@ -29,7 +29,7 @@ final class Plans {
   }
 
   /// Everything that must be done before a step, however far.
-  static Set<String> before(Plan plan, String id) {
+  public static Set<String> before(Plan plan, String id) {
     Map<String, Step> steps =
         plan.steps().stream().collect(Collectors.toMap(Step::id, Function.identity()));
     Set<String> all = new TreeSet<>();
@@ -43,19 +43,19 @@ final class Plans {
     return all;
   }
 
-  static Step step(Plan plan, String id) {
+  public static Step step(Plan plan, String id) {
     return plan.steps().stream().filter(it -> it.id().equals(id)).findFirst().orElseThrow();
   }
 
-  static Action action(Plan plan, String id) {
+  public static Action action(Plan plan, String id) {
     return step(plan, id).action();
   }
 
-  static EtcdAction.AddLearner learner(Plan plan, String host) {
+  public static EtcdAction.AddLearner learner(Plan plan, String host) {
     return (EtcdAction.AddLearner) action(plan, "learner/" + host);
   }
 
-  static ControlPlaneAction.JoinControlPlane joining(Plan plan, String host) {
+  public static ControlPlaneAction.JoinControlPlane joining(Plan plan, String host) {
     return (ControlPlaneAction.JoinControlPlane) action(plan, "join/" + host);
   }
 }

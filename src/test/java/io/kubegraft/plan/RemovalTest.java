@@ -9,6 +9,7 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Sample;
+import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.step.Disruption;

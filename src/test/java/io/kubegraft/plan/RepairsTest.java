@@ -7,6 +7,8 @@ import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Derived.Service;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.grow.HostsToRead;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.role.Scope;

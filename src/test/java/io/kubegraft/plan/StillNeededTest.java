@@ -11,6 +11,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.node.Mentions;
+import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.Accepted;

@@ -12,10 +12,9 @@ import io.kubegraft.cluster.Resources;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.inventory.ClusterSpec;
-import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Eviction;
-import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.Upgrade;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.Verdicts;
@@ -46,11 +45,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A cluster of three control planes and three workers that is upgraded, and what the steps do to
-/// it. What must never be is checked at each.
-final class UpgradeWorld {
+/// A cluster of three control planes and three workers that is to be upgraded, for a test to
+/// change.
+public final class UpgradeWorld {
   static final List<String> CONTROL_PLANES = List.of("cp-1", "cp-2", "cp-3");
-  static final String OLD_DNS = "registry.k8s.io/coredns/coredns:v1.11.3";
+  public static final String OLD_DNS = "registry.k8s.io/coredns/coredns:v1.11.3";
   static final List<String> WORKERS = List.of("w-1", "w-2", "w-3");
 
   final Clusters cluster = new Clusters();
@@ -63,7 +62,7 @@ final class UpgradeWorld {
   /// By host, the version of its member.
   final Map<String, String> etcd = new TreeMap<>();
 
-  final List<StoredCompanion> companions = new ArrayList<>();
+  public final List<StoredCompanion> companions = new ArrayList<>();
   final Map<String, Minor> glibc = new HashMap<>();
   final List<String> falseMembers = new ArrayList<>();
   final List<Surroundings.StoredAlpha> alpha = new ArrayList<>();
@@ -90,7 +89,7 @@ final class UpgradeWorld {
   final Set<String> acceptedApis = new TreeSet<>();
   final List<PodInfo> pods = new ArrayList<>();
   final List<Occupancy.Budget> budgets = new ArrayList<>();
-  final List<Release> releases = new ArrayList<>();
+  public final List<Release> releases = new ArrayList<>();
   String config;
   Optional<String> kubeProxy;
   Eviction eviction = new Eviction(false, false, 300);
@@ -105,7 +104,7 @@ final class UpgradeWorld {
   String architecture = "amd64";
   ClusterSpec spec;
 
-  UpgradeWorld(String version) {
+  public UpgradeWorld(String version) {
     this(version, WORKERS.size());
   }
 
@@ -178,7 +177,7 @@ final class UpgradeWorld {
   }
 
   /// As Kubespray v2.26 has them; the new ones are in the folder.
-  UpgradeWorld withOldCompanions() {
+  public UpgradeWorld withOldCompanions() {
     etcd.replaceAll((_, _) -> "3.5.16");
     members.replaceAll((_, _) -> new MemberSetup("amd64", Optional.empty(), 10_000_000, true));
     for (Setup setup : setups.values()) {
@@ -200,7 +199,7 @@ final class UpgradeWorld {
     return this;
   }
 
-  UpgradeWorld has(String... versions) {
+  public UpgradeWorld has(String... versions) {
     for (String version : versions) {
       Version known = Version.parse(version).orElseThrow();
       releases.add(
@@ -296,84 +295,6 @@ final class UpgradeWorld {
                 acceptedApis,
                 false))
         .plan();
-  }
-
-  /// Does a step, and says what it must never do.
-  Optional<String> carryOut(Step step) {
-    if (!(step.action() instanceof UpgradeAction action)) {
-      return Optional.empty();
-    }
-    String host = step.host();
-    switch (action) {
-      case UpgradeAction.SendRelease _,
-          UpgradeAction.CopyRelease _,
-          UpgradeAction.Drain _,
-          UpgradeAction.Check _ -> {}
-      case UpgradeAction.ControlPlane plane -> {
-        servers.put(host, plane.version());
-        if (plane.first()) {
-          config = plane.version();
-        }
-        if (Set.copyOf(servers.values()).equals(Set.of(plane.version()))) {
-          kubeProxy = Optional.of(plane.version());
-        }
-        if (!config.equals(plane.version())) {
-          return Optional.of(host + " goes ahead of kubeadm-config");
-        }
-      }
-      case CompanionAction.Member member -> {
-        if (member.to().startsWith("v3.6") && etcd.containsValue("3.5.16")) {
-          return Optional.of(host + " gets etcd 3.6 beside " + etcd);
-        }
-        if (member.to().startsWith("v3.6")
-            && members.values().stream().anyMatch(MemberSetup::servesV2)) {
-          return Optional.of(host + " gets etcd 3.6 while the old API is served");
-        }
-        etcd.put(host, member.to().substring(1));
-      }
-      case UpgradeAction.EndV2 _ ->
-          members.put(host, new MemberSetup("amd64", Optional.empty(), 10_000_000, false));
-      case CompanionAction.Containerd runtime -> {
-        if (!cordoned.contains(host)) {
-          return Optional.of("containerd is restarted under the pods of " + host);
-        }
-        setup(host).containerd = new Installed(runtime.to().substring(1), Optional.empty());
-      }
-      case CompanionAction.Runc runc ->
-          setup(host).runc = new Installed(runc.to().substring(1), Optional.empty());
-      case CompanionAction.Dns image ->
-          dns = Optional.of(new Surroundings.Dns(List.of(image.source()), Optional.empty()));
-      case UpgradeAction.Cordon _ -> {
-        marked.add(host);
-        cordoned.add(host);
-      }
-      case UpgradeAction.Kubelet kubelet -> kubelets.put(host, kubelet.version());
-      case UpgradeAction.Uncordon _ -> {
-        cordoned.remove(host);
-        marked.remove(host);
-      }
-    }
-    return wrong();
-  }
-
-  private Optional<String> wrong() {
-    int oldest = servers.values().stream().mapToInt(UpgradeWorld::minor).min().orElseThrow();
-    int newest = servers.values().stream().mapToInt(UpgradeWorld::minor).max().orElseThrow();
-    if (newest - oldest > 1) {
-      return Optional.of("API servers are too far apart: " + servers);
-    }
-    for (var kubelet : kubelets.entrySet()) {
-      if (minor(kubelet.getValue()) > oldest || newest - minor(kubelet.getValue()) > 3) {
-        return Optional.of("kubelet " + kubelet + " beside " + servers);
-      }
-    }
-    return cordoned.size() > atOnce
-        ? Optional.of("more than one node is away: " + cordoned)
-        : Optional.empty();
-  }
-
-  static int minor(String version) {
-    return Version.parse(version).orElseThrow().minor().minor();
   }
 
   static PodInfo pod(String name, String node, Optional<PodInfo.Owner> owner, long gibibytes) {

@@ -2,6 +2,7 @@ package io.kubegraft.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -12,6 +12,7 @@ import io.kubegraft.plan.PlannedStory;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -148,7 +149,9 @@ public final class Played {
         newcomers.stream()
             .filter(host ->
                 story.plan().steps().stream()
-                    .filter(step -> step.host().equals(host) && !step.action().bringsUpToDate())
+                    .filter(step ->
+                        step.host().equals(host)
+                            && step.action().handling().purpose() == Handling.Purpose.CHANGES_HOST)
                     .noneMatch(step -> undone.contains(step.id())))
             .toList();
     events.add(

@@ -8,6 +8,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlannedStory;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
@@ -87,7 +88,7 @@ class TaskTest {
   }
 
   private void does(String host, Action action) {
-    steps.add(host, action, "", List.of());
+    steps.in(Phase.WORKERS).add(host, action, "", List.of());
   }
 
   private String task() throws JsonProcessingException {

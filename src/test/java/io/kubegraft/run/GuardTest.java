@@ -14,6 +14,8 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.time.TestClock;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -76,9 +78,7 @@ class GuardTest {
     answers.add(List.of(DOWN));
     answers.add(List.of(DOWN));
 
-    assertThatCode(() ->
-            new Guard(this::vitals, Duration.ofDays(1), Duration.ofMillis(1))
-                .accept(disrupting("promote/n2", MEMBERSHIP)))
+    assertThatCode(() -> guard().accept(disrupting("promote/n2", MEMBERSHIP)))
         .doesNotThrowAnyException();
     assertThat(asked).hasSize(3);
   }
@@ -90,15 +90,30 @@ class GuardTest {
             "etcd-v2-off/n1",
             new UpgradeAction.EndV2("v1.35.4", "1", "etcd1"),
             new Disruption.Restarts("etcd", "n1"));
-    Guard guard = new Guard(this::vitals);
 
-    assertThat(guard.patience(upgrade)).isEqualTo(Duration.ofMinutes(1));
-    assertThat(guard.patience(disrupting("promote/n2", MEMBERSHIP)))
-        .isEqualTo(Duration.ofSeconds(10));
+    assertThat(waited(upgrade)).isEqualTo(Duration.ofMinutes(1));
+    assertThat(waited(disrupting("promote/n2", MEMBERSHIP))).isEqualTo(Duration.ofSeconds(10));
+  }
+
+  @Test
+  void theTimeoutFactorStretchesItsPatience() {
+    TimeLimits.stretchBy(3);
+    try {
+      assertThat(waited(disrupting("promote/n2", MEMBERSHIP))).isEqualTo(Duration.ofSeconds(30));
+    } finally {
+      TimeLimits.stretchBy(1);
+    }
+  }
+
+  private static Duration waited(Step step) {
+    TestClock clock = new TestClock();
+    assertThatThrownBy(() -> new Guard(_ -> List.of(DOWN), clock).accept(step))
+        .isInstanceOf(StepException.class);
+    return clock.since(0);
   }
 
   private Guard guard() {
-    return new Guard(this::vitals, Duration.ofMillis(20), Duration.ofMillis(1));
+    return new Guard(this::vitals, new TestClock());
   }
 
   private List<Guard.Trouble> vitals(boolean all) {

@@ -7,6 +7,8 @@ import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Identity;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.plan.step.Step;
 import java.util.Arrays;
@@ -41,6 +43,7 @@ public final class SmallPlans {
   private static Step step(String id, Action action, String... after) {
     return new Step(
         id,
+        new Part(Phase.WORKERS, ""),
         id.substring(id.indexOf('/') + 1),
         List.of(after),
         Disruption.none(),
@@ -133,7 +136,13 @@ public final class SmallPlans {
 
   static Step disrupting(String id, Action action, Disruption disruption) {
     return new Step(
-        id, id.substring(id.indexOf('/') + 1), List.of(), disruption, "a test wants it", action);
+        id,
+        new Part(Phase.WORKERS, ""),
+        id.substring(id.indexOf('/') + 1),
+        List.of(),
+        disruption,
+        "a test wants it",
+        action);
   }
 
   public static Plan of(Step... steps) {

@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -31,37 +32,46 @@ class TurnsTest {
     List<Step> all = new ArrayList<>();
     List<Step> last = List.of();
     for (String host : List.of("w-1", "w-2")) {
-      Step cordon = steps.add(host, new UpgradeAction.Cordon(host, VERSION), "", last);
+      Step cordon =
+          steps.in(Phase.WORKERS).add(host, new UpgradeAction.Cordon(host, VERSION), "", last);
       Step drain =
-          steps.add(
-              host,
-              new UpgradeAction.Drain(host, VERSION, new Eviction(false, false, 1)),
-              "",
-              List.of(cordon));
+          steps
+              .in(Phase.WORKERS)
+              .add(
+                  host,
+                  new UpgradeAction.Drain(host, VERSION, new Eviction(false, false, 1)),
+                  "",
+                  List.of(cordon));
       Step kubelet =
-          steps.add(
-              host,
-              new UpgradeAction.Kubelet(host, VERSION, List.of(), List.of()),
-              "",
-              List.of(drain));
+          steps
+              .in(Phase.WORKERS)
+              .add(
+                  host,
+                  new UpgradeAction.Kubelet(host, VERSION, List.of(), List.of()),
+                  "",
+                  List.of(drain));
       last =
           List.of(
-              steps.add(
-                  host,
-                  new UpgradeAction.Uncordon(
-                      host, VERSION, List.of(), List.of(), NodeTrial.SKIPPED),
-                  "",
-                  List.of(kubelet)));
+              steps
+                  .in(Phase.WORKERS)
+                  .add(
+                      host,
+                      new UpgradeAction.Uncordon(
+                          host, VERSION, List.of(), List.of(), NodeTrial.SKIPPED),
+                      "",
+                      List.of(kubelet)));
       all.addAll(last);
     }
     Step plane =
-        steps.add(
-            "cp-1",
-            new UpgradeAction.ControlPlane("cp-1", "v1.37.1", "kubeadm", true, false),
-            "",
-            all);
+        steps
+            .in(Phase.WORKERS)
+            .add(
+                "cp-1",
+                new UpgradeAction.ControlPlane("cp-1", "v1.37.1", "kubeadm", true, false),
+                "",
+                all);
     all.add(plane);
-    steps.add("w-2", new UpgradeAction.Cordon("w-2", "v1.37.1"), "", all);
+    steps.in(Phase.WORKERS).add("w-2", new UpgradeAction.Cordon("w-2", "v1.37.1"), "", all);
     return new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>());
   }
 

@@ -7,6 +7,8 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
@@ -102,6 +104,7 @@ class ResultsTest {
     Step proxy =
         new Step(
             "proxy/a",
+            new Part(Phase.WORKERS, ""),
             "a",
             List.of("join/a"),
             Disruption.none(),
@@ -130,6 +133,7 @@ class ResultsTest {
     Step proxy =
         new Step(
             "proxy/old",
+            new Part(Phase.WORKERS, ""),
             "old",
             List.of("etcd-remove/a"),
             Disruption.none(),
@@ -138,6 +142,7 @@ class ResultsTest {
     Step leaves =
         new Step(
             "etcd-remove/a",
+            new Part(Phase.WORKERS, ""),
             "a",
             List.of(),
             Disruption.none(),
@@ -157,6 +162,7 @@ class ResultsTest {
   private static Step join(String host) {
     return new Step(
         "join/" + host,
+        new Part(Phase.WORKERS, ""),
         host,
         List.of(),
         Disruption.none(),

@@ -7,10 +7,7 @@ import io.kubegraft.cli.OwnProgram;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanFingerprint;
 import io.kubegraft.plan.PlannedStory;
-import io.kubegraft.plan.role.Models;
-import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.run.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +80,7 @@ class SavedPlanTest {
 
   @Test
   void thePlanThatComesToTheSameIsCarriedOut() {
-    Session.Planned now = planned(ONE, ONE.plan());
+    Planned now = planned(ONE, ONE.plan());
 
     assertThat(saved(ONE).same(now)).isSameAs(now);
   }
@@ -112,7 +109,7 @@ class SavedPlanTest {
 
   @Test
   void aPlanForAnotherClusterIsRefusedThoughItsStepsAreTheSame() {
-    SavedPlanning other = planning(SavedPlan.of(ONE.plan(), "another", COMMAND));
+    AgreedPlan other = planning(SavedPlan.of(ONE.plan(), "another", COMMAND));
 
     assertThatThrownBy(() -> other.same(planned(ONE, ONE.plan())))
         .isInstanceOf(RefusedException.class)
@@ -148,34 +145,20 @@ class SavedPlanTest {
         .hasMessageContaining("there is no folder");
   }
 
-  private static SavedPlanning saved(PlannedStory story) {
+  private static AgreedPlan saved(PlannedStory story) {
     return planning(SavedPlan.of(story.plan(), story.state().settings().caFingerprint(), COMMAND));
   }
 
-  private static SavedPlanning planning(SavedPlan saved) {
-    return new SavedPlanning(
-        new PlanFile(Path.of("plan.json")),
-        saved,
-        new Change.Planning() {
-          @Override
-          public Session.Planned plan(Session session) {
-            throw new AssertionError("nothing is to be planned");
-          }
-
-          @Override
-          public Session.Planned again(Session session, Session.Planned before) {
-            throw new AssertionError("nothing is to be planned");
-          }
-
-          @Override
-          public Next look() {
-            return Next.none();
-          }
-        },
-        "kubegraft apply plan.json");
+  private static AgreedPlan planning(SavedPlan saved) {
+    return new AgreedPlan(new PlanFile(Path.of("plan.json")), saved, "kubegraft apply plan.json");
   }
 
-  private static Session.Planned planned(PlannedStory story, Plan plan) {
-    return new Session.Planned(plan, new Survey.Findings(story.state(), Models.ofNodes(Map.of())));
+  private static Planned planned(PlannedStory story, Plan plan) {
+    return new Planned(
+        plan,
+        story.state(),
+        () -> {
+          throw new AssertionError("it is planned once");
+        });
   }
 }

@@ -9,6 +9,8 @@ import io.kubegraft.plan.step.Identity;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
@@ -201,6 +203,7 @@ public final class Samples {
   public static Step step(String host, Action action, String why, Step... after) {
     return new Step(
         action.kind() + "/" + host,
+        new Part(Phase.WORKERS, ""),
         host,
         Arrays.stream(after).map(Step::id).toList(),
         Disruption.none(),

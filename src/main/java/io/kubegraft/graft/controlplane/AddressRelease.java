@@ -4,15 +4,13 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.ServedCertificate;
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.PlainWords;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,9 +24,6 @@ public final class AddressRelease implements Work {
   private static final Duration MOVE_LIMIT = Duration.ofSeconds(30);
   private static final Duration HANDSHAKE = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final String STOP =
-      OwnProcesses.functions() + Script.beside(AddressRelease.class, "address-stop.sh");
-  private static final String AGAIN = Script.beside(AddressRelease.class, "address-again.sh");
 
   private final Host host;
   private final LeaveAddress action;
@@ -68,10 +63,8 @@ public final class AddressRelease implements Work {
     progress.at("stopping keepalived");
     Output stopped =
         host.run(
-            "# give the virtual address up\nset -- "
-                + Shell.words(action.addresses())
-                + "\n"
-                + STOP,
+            Script.of("give the virtual address up", "graft/controlplane/address-stop.sh")
+                .arguments(action.addresses()),
             LIMIT);
     try {
       if (!stopped.ok()) {
@@ -80,7 +73,7 @@ public final class AddressRelease implements Work {
       new Waiting(MOVE_LIMIT, PAUSE, progress)
           .until(this::unanswered, Code.VIRTUAL_ADDRESS, Next.kubegraft("status").thenApply());
     } catch (RuntimeException e) {
-      host.run("# start keepalived again\n" + AGAIN, LIMIT);
+      host.run(Script.of("start keepalived again", "graft/controlplane/address-again.sh"), LIMIT);
       throw e;
     }
     host.must(

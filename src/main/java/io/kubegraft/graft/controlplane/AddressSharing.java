@@ -2,17 +2,16 @@ package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.graft.controlplane.FrontFiles.Wanted;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public final class AddressSharing implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(300);
-  private static final String HEARD = Script.beside(AddressSharing.class, "vrrp-heard.sh");
+
   private static final int NOTHING_HEARD = 1;
   private static final int LOOKS = 16;
 
@@ -86,7 +85,7 @@ public final class AddressSharing implements Work {
       return;
     }
     if (newcomer.read(file.path()).isPresent()) {
-      HostFile.backup(newcomer, file.path());
+      new ManagedFile(newcomer, file.path(), Code.PROXY).backUp();
     }
     file.write(newcomer);
   }
@@ -126,12 +125,7 @@ public final class AddressSharing implements Work {
   }
 
   private void awaitServers(Progress progress) {
-    HaproxyConfig config =
-        new HaproxyConfig(
-            newcomer
-                .read(HaproxyConfig.PATH)
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .orElse(""));
+    HaproxyConfig config = new HaproxyConfig(newcomer.readText(HaproxyConfig.PATH).orElse(""));
     if (config.dealsOut(action.servers())) {
       config
           .listens(action.servers())
@@ -157,10 +151,8 @@ public final class AddressSharing implements Work {
     String own = FrontFiles.interfaceOf(newcomer, action.to().address());
     if (newcomer
             .run(
-                "# listen for VRRP\nset -- "
-                    + Shell.words(List.of(own, String.join(",", ownAddresses(holder.get()))))
-                    + "\n"
-                    + HEARD,
+                Script.of("listen for VRRP", "graft/controlplane/vrrp-heard.sh")
+                    .arguments(List.of(own, String.join(",", ownAddresses(holder.get())))),
                 LIMIT)
             .exit()
         == NOTHING_HEARD) {

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.graft.step.Processes;
+import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -12,7 +13,6 @@ import io.kubegraft.plan.step.RecoveryAction.Follow;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class ApiServerFollow implements Work {
 
   private static final Duration ANSWER = Duration.ofSeconds(5);
   private static final Duration PROOF_LIMIT = Duration.ofMinutes(1);
-  private static final Duration SHOWN_LIMIT = Duration.ofMinutes(3);
+
   private static final Duration PAUSE = Duration.ofMillis(300);
 
   private final Host host;
@@ -39,28 +39,22 @@ public final class ApiServerFollow implements Work {
 
   @Override
   public String act(Progress progress) {
-    ApiServerManifest manifest = manifest();
     try (LiveCluster cluster = LiveCluster.on(host)) {
-      ApiServerRestart restart =
-          new ApiServerRestart(new LiveControlPlanes(cluster, Set.of()), host, RESTART_LIMIT);
-      boolean asks = manifest.asks(action.etcdServers());
+      ApiServerPod pod =
+          new ApiServerPod(new LiveControlPlanes(cluster, Set.of()), host, RESTART_LIMIT);
       if (action.anew()) {
         // They remember what etcd no longer knows. The kubelet starts them again.
         Processes.end(
             host,
-            asks
+            pod.manifest().asks(action.etcdServers())
                 ? List.of("kube-controller-manager", "kube-scheduler", "kube-apiserver")
                 : List.of("kube-controller-manager", "kube-scheduler"));
       }
       progress.at("restarting the API server");
-      if (asks) {
-        restart.await(manifest.port(), action.etcdServers(), progress);
-      } else {
-        restart.with(text(), action.etcdServers(), progress);
-      }
+      pod.ask(action.etcdServers(), progress);
       progress.at("reading and writing through it");
-      prove(cluster, manifest.port(), progress);
-      show(cluster, progress);
+      prove(cluster, pod.port(), progress);
+      pod.awaitShown(cluster.api(), action.nodeName(), action.etcdServers(), progress);
     }
     return "reads and writes work, with --etcd-servers=" + String.join(",", action.etcdServers());
   }
@@ -77,24 +71,6 @@ public final class ApiServerFollow implements Work {
     }
   }
 
-  /// Plans and reports read its flags in the API, from the mirror of its pod, which a kubelet
-  /// brings up to date only every minute or so.
-  private void show(LiveCluster cluster, Progress progress) {
-    cluster.api().staticPods().touchApiServer(action.nodeName());
-    new Waiting(SHOWN_LIMIT, PAUSE, progress)
-        .until(
-            () ->
-                cluster.api().apiServers().stream()
-                        .filter(server -> server.node().equals(action.nodeName()))
-                        .anyMatch(server ->
-                            Set.copyOf(server.etcdServers())
-                                .equals(Set.copyOf(action.etcdServers())))
-                    ? Optional.empty()
-                    : Optional.of("the API still shows the old pod of its API server"),
-            Code.API_SERVER_UPDATE,
-            Next.kubectl("-n kube-system get pods -l component=kube-apiserver").thenApply());
-  }
-
   private Optional<String> missing(String what, Reply reply) {
     return switch (reply) {
       case Reply.Answered _ -> Optional.empty();
@@ -105,23 +81,11 @@ public final class ApiServerFollow implements Work {
     };
   }
 
-  private ApiServerManifest manifest() {
-    return new ApiServerManifest(host.name(), text());
-  }
-
-  private String text() {
-    return host.read(ApiServerManifest.PATH)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElseThrow(() ->
-            new StepException(
-                Code.API_SERVER_UPDATE,
-                host.name() + ": there is no " + ApiServerManifest.PATH,
-                Next.on(host.name(), "ls -l " + ApiServerManifest.PATH)));
-  }
-
   @Override
   public void verify(Progress progress) {
-    if (!manifest().asks(action.etcdServers())) {
+    String manifest =
+        new StaticPod(host, StaticPod.API_SERVER).manifest(Code.API_SERVER_UPDATE).text();
+    if (!new ApiServerManifest(host.name(), manifest).asks(action.etcdServers())) {
       throw new StepException(
           Code.API_SERVER_UPDATE,
           host.name() + ": its API server does not have the new --etcd-servers",

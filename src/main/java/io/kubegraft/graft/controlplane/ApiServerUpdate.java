@@ -2,6 +2,7 @@ package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.graft.join.JoinConfig;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -9,15 +10,13 @@ import io.kubegraft.observe.ServedCertificate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.ControlPlaneProbe;
-import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.PlainWords;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ import org.yaml.snakeyaml.Yaml;
 /// 2. Lacks the certificate a name, `kubeadm init phase certs apiserver` (that phase alone) makes a
 ///    new pair in a folder in /run, with every name that the old one had and those that it lacked;
 ///    there is no moment at which the running server has no pair. The old one is kept.
-/// 3. In the manifest one line changes, and {@link ApiServerRestart} sees to the restart.
+/// 3. In the manifest one line changes, and {@link StaticPod} sees to the restart.
 /// 4. The kubelet is made to show it in the API as it is, or the next plan would find it outdated.
 /// 5. Done is: the API server process that listens on this host has the new flag, it serves the
 ///    certificate that lies on disk, it is ready on its own 127.0.0.1, and so are all the others.
@@ -54,9 +53,6 @@ public final class ApiServerUpdate implements Work {
   /// A server looks at its certificate file at least once a minute.
   private static final Duration SERVED_LIMIT = Duration.ofMinutes(3);
 
-  /// A kubelet goes over its pods every minute or so.
-  private static final Duration SHOWN_LIMIT = Duration.ofMinutes(3);
-
   private static final Duration HANDSHAKE = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final String FOLDER = "/run/kubegraft-FOLDER";
@@ -67,7 +63,7 @@ public final class ApiServerUpdate implements Work {
   private final Host host;
   private final UpdateApiServer action;
   private final Duration patience;
-  private final ApiServerRestart restart;
+  private final ApiServerPod pod;
 
   public ApiServerUpdate(KubeApi api, ControlPlanes planes, Host host, UpdateApiServer action) {
     this(api, planes, host, action, PATIENCE, RESTART_LIMIT);
@@ -83,7 +79,7 @@ public final class ApiServerUpdate implements Work {
       Duration patience,
       Duration limit) {
     this.patience = patience;
-    this.restart = new ApiServerRestart(planes, host, limit);
+    this.pod = new ApiServerPod(planes, host, limit);
     this.api = api;
     this.planes = planes;
     this.host = host;
@@ -92,12 +88,12 @@ public final class ApiServerUpdate implements Work {
 
   @Override
   public boolean check() {
-    ApiServerManifest manifest = manifest();
+    ApiServerManifest manifest = pod.manifest();
     return manifest.asks(action.etcdServers())
         && missingSans(manifest).isEmpty()
-        && restart.notRunningYet(manifest.port(), action.etcdServers()).isEmpty()
+        && pod.serves()
         && notServedYet(manifest).isEmpty()
-        && notShownYet().isEmpty();
+        && pod.isShown(action.nodeName(), action.etcdServers());
   }
 
   @Override
@@ -110,25 +106,22 @@ public final class ApiServerUpdate implements Work {
     gate.pass(others, "before " + host.name() + "'s API server is changed");
 
     List<String> done = new ArrayList<>();
-    ApiServerManifest manifest = manifest();
+    ApiServerManifest manifest = pod.manifest();
     Set<String> missing = missingSans(manifest);
     if (!missing.isEmpty()) {
       progress.at("making a new certificate");
       reissue(manifest);
       done.add("certificate made for " + String.join(", ", missing));
     }
-    if (manifest.asks(action.etcdServers())) {
-      progress.at("waiting for the API server");
-      restart.await(manifest.port(), action.etcdServers(), progress);
-    } else {
-      progress.at("changing --etcd-servers");
-      restart.with(text(ApiServerManifest.PATH), action.etcdServers(), progress);
-      manifest = manifest();
+    boolean asks = manifest.asks(action.etcdServers());
+    progress.at(asks ? "waiting for the API server" : "changing --etcd-servers");
+    pod.ask(action.etcdServers(), progress);
+    if (!asks) {
       done.add("--etcd-servers=" + String.join(",", action.etcdServers()));
     }
     progress.at("waiting for its certificate");
     awaitServed(manifest, progress);
-    awaitShown(progress);
+    pod.awaitShown(api, action.nodeName(), action.etcdServers(), progress);
     progress.at("waiting for all API servers and etcd");
     gate.pass(others, "after " + host.name() + "'s API server was changed");
     return done.isEmpty() ? "it is ready" : String.join("; ", done);
@@ -146,23 +139,11 @@ public final class ApiServerUpdate implements Work {
             Next.kubegraft("status").thenApply());
   }
 
-  private ApiServerManifest manifest() {
-    return new ApiServerManifest(host.name(), text(ApiServerManifest.PATH));
-  }
-
-  private String text(String path) {
-    return host.read(path)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElseThrow(() ->
-            new StepException(
-                Code.API_SERVER_UPDATE,
-                host.name() + ": there is no " + path,
-                Next.on(host.name(), "ls -l " + path)));
-  }
-
   private X509Certificate certificate(ApiServerManifest manifest) {
     String path = manifest.required("tls-cert-file");
-    List<X509Certificate> chain = Certificates.in(text(path), host.name() + ": " + path);
+    List<X509Certificate> chain =
+        Certificates.in(
+            new ManagedFile(host, path, Code.API_SERVER_UPDATE).text(), host.name() + ": " + path);
     if (chain.isEmpty()) {
       throw new StepException(
           Code.API_SERVER_UPDATE,
@@ -185,46 +166,13 @@ public final class ApiServerUpdate implements Work {
     String ca = manifest.required("client-ca-file");
     String said =
         host.must(
-            """
-            # make a new certificate for the API server
-            set -eu
-            PATH=/usr/local/bin:/opt/bin:$PATH
-            umask 077
-            cert=%1$s
-            key=%2$s
-            ssl=$(dirname %3$s)
-            d=$(mktemp -d /run/kubegraft-apiserver.XXXXXX)
-            trap 'rm -rf "$d"' EXIT
-            trap 'exit 143' TERM HUP INT
-            for f in ca.crt ca.key front-proxy-ca.crt front-proxy-ca.key; do
-              if [ -e "$ssl/$f" ]; then ln -s "$(readlink -f "$ssl/$f")" "$d/$f"; fi
-            done
-            sed "s#/run/kubegraft-FOLDER#$d#" >"$d/config.yaml" <<'END_OF_CONFIG'
-            %4$s
-            END_OF_CONFIG
-            %5$s
-            "$(kubeadm_program)" init phase certs apiserver --config "$d/config.yaml"
-            [ -s "$d/apiserver.crt" ] && [ -s "$d/apiserver.key" ]
-            now=$(date -u +%%Y-%%m-%%d@%%H:%%M:%%S)
-            # The key first: until the certificate follows, the server finds that they don't match,
-            # and stays with the pair that it has.
-            for pair in "apiserver.key $key" "apiserver.crt $cert"; do
-              old=${pair#* }
-              new=$(dirname "$old")/.kubegraft.$(basename "$old")
-              cp -p "$old" "$old.$now~"
-              cp "$d/${pair%%%% *}" "$new"
-              chown --reference="$old" "$new"
-              chmod --reference="$old" "$new"
-              mv -f "$new" "$old"
-              sync "$old" "$(dirname "$old")" 2>/dev/null || sync
-            done
-            """
-                .formatted(
-                    Shell.quote(certificate),
-                    Shell.quote(key),
-                    Shell.quote(ca),
-                    config(manifest).strip(),
-                    RuntimeKind.functions()),
+            Script.of(
+                    "make a new certificate for the API server",
+                    "graft/controlplane/apiserver-certificate.sh")
+                .with("cert", certificate)
+                .with("key", key)
+                .with("ca", ca)
+                .with("config", config(manifest).strip()),
             LIMIT);
     LOG.log(System.Logger.Level.INFO, "{0}: a new certificate\n{1}", host.name(), said);
     Set<String> missing = missingSans(manifest);
@@ -275,32 +223,6 @@ public final class ApiServerUpdate implements Work {
   private void awaitServed(ApiServerManifest manifest, Progress progress) {
     new Waiting(SERVED_LIMIT, PAUSE, progress)
         .until(() -> notServedYet(manifest), Code.API_SERVER_UPDATE, next(manifest));
-  }
-
-  /// Plans and reports read the API servers' flags in the API, from the mirrors of their pods.
-  private void awaitShown(Progress progress) {
-    if (notShownYet().isEmpty()) {
-      return;
-    }
-    progress.at("waiting for its pod in the API");
-    api.staticPods().touchApiServer(action.nodeName());
-    new Waiting(SHOWN_LIMIT, PAUSE, progress)
-        .until(
-            this::notShownYet,
-            Code.API_SERVER_UPDATE,
-            Next.kubectl("-n kube-system get pods -l component=kube-apiserver").thenApply());
-  }
-
-  private Optional<String> notShownYet() {
-    return planes.apiServers().stream()
-            .filter(server -> server.node().equals(action.nodeName()))
-            .anyMatch(
-                server -> Set.copyOf(server.etcdServers()).equals(Set.copyOf(action.etcdServers())))
-        ? Optional.empty()
-        : Optional.of(
-            host.name()
-                + ": its API server has the new settings, but the API still shows its"
-                + " old pod");
   }
 
   private Optional<String> notServedYet(ApiServerManifest manifest) {

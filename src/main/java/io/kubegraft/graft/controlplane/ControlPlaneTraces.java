@@ -1,7 +1,7 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,22 +23,8 @@ record ControlPlaneTraces(
   static ControlPlaneTraces on(Host host, Collection<String> kubeconfigs) {
     List<String> lines =
         host.must(
-                """
-                # check for files of a control plane
-                cd /etc/kubernetes 2>/dev/null || exit 0
-                [ -s kubelet.conf ] && echo joined
-                systemctl is-active --quiet kubelet.service && echo kubelet
-                manifest=manifests/kube-apiserver.yaml
-                if [ -r $manifest ]; then
-                  port=$(sed -n 's/^ *- *--secure-port=//p' $manifest | head -n 1)
-                  echo "port ${port:-6443}"
-                fi
-                for f in %s; do
-                  [ -r "$f" ] && echo "server $f $(sed -n 's/^ *server: *//p' "$f" | head -n 1)"
-                done
-                exit 0
-                """
-                    .formatted(Shell.words(List.copyOf(kubeconfigs))),
+                Script.of("check for files of a control plane", "graft/controlplane/traces.sh")
+                    .arguments(List.copyOf(kubeconfigs)),
                 LIMIT)
             .lines()
             .toList();

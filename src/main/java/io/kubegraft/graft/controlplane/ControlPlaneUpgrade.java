@@ -7,6 +7,7 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.step.NeededImages;
+import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -17,14 +18,12 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
-import io.kubegraft.remote.RemoteException;
-import io.kubegraft.view.run.Progress;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.remote.Script;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +53,7 @@ public final class ControlPlaneUpgrade implements Work {
   private static final Duration SHOWN_LIMIT = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_SHOW = Duration.ofSeconds(1);
-  private static final int KUBEADMS_PORT = 6443;
-  private static final String PROGRAM = "kube-apiserver";
+
   private static final System.Logger LOG = System.getLogger(ControlPlaneUpgrade.class.getName());
 
   private final KubeApi api;
@@ -120,13 +118,13 @@ public final class ControlPlaneUpgrade implements Work {
       pinEtcd();
     }
     progress.at("kubeadm upgrade");
-    Runnable seeingOff = seeingOff();
-    List<Thread> beside =
-        List.of(Thread.ofVirtual().start(this::show), Thread.ofVirtual().start(seeingOff));
+    StaticPod server = new StaticPod(host, StaticPod.API_SERVER);
+    int port = new ApiServerManifest(host.name(), server.manifest(Code.UPGRADE).text()).port();
+    Thread showing = Thread.ofVirtual().start(this::show);
     try {
-      upgrade();
+      server.whileChangedBy(this::upgrade, port, KUBEADM_LIMIT);
     } finally {
-      beside.forEach(Thread::interrupt);
+      showing.interrupt();
     }
     await(progress);
     gate.pass(servers, "after " + host.name() + "'s control plane was upgraded");
@@ -154,7 +152,7 @@ public final class ControlPlaneUpgrade implements Work {
   private void show() {
     for (int turn = 0; ; turn++) {
       try {
-        Thread.sleep(TO_SHOW);
+        Clock.SYSTEM.sleep(TO_SHOW);
         api.staticPods().touchOlder(action.nodeName(), action.version(), turn);
       } catch (InterruptedException e) {
         return;
@@ -165,29 +163,6 @@ public final class ControlPlaneUpgrade implements Work {
         }
       }
     }
-  }
-
-  /// An API server that was told to end serves nobody new, and the kubelet would give it half a
-  /// minute for the watches that it has: the API would be away for as long.
-  private Runnable seeingOff() {
-    int port =
-        host.read(ApiServerManifest.PATH)
-            .map(bytes ->
-                new ApiServerManifest(host.name(), new String(bytes, StandardCharsets.UTF_8))
-                    .port())
-            .orElse(KUBEADMS_PORT);
-    List<ControlPlaneProcesses.Running> running =
-        ControlPlaneProcesses.running(host, PROGRAM, port, "etcd-servers").stream()
-            .filter(ControlPlaneProcesses.Running::listens)
-            .toList();
-    return () -> {
-      try {
-        ControlPlaneProcesses.seeOff(host, PROGRAM, port, running, KUBEADM_LIMIT);
-      } catch (RemoteException e) {
-        // Interrupted, or the connection is lost: the kubelet ends it later.
-        LOG.log(System.Logger.Level.INFO, "{0}: {1}", host.name(), e.getMessage());
-      }
-    };
   }
 
   /// A kubeadm reads no configuration that names a version two minors older than itself, so a
@@ -250,38 +225,21 @@ public final class ControlPlaneUpgrade implements Work {
   }
 
   private void kubeadm(Optional<String> patches) {
-    String command =
-        action.kubeadm()
-            + " upgrade "
-            + (action.first() ? "apply " + action.version() + " --yes" : "node");
+    List<String> words =
+        action.first() ? List.of("apply", action.version(), "--yes") : List.of("node");
+    String command = action.kubeadm() + " upgrade " + String.join(" ", words);
     Output output =
         host.run(
-            """
-            # kubeadm upgrade
-            PATH=/usr/local/bin:/opt/bin:$PATH
-            cd %1$s || exit
-            options='--etcd-upgrade=false --skip-phases=preflight,addon/coredns,addon/kube-proxy'
-            # kubeadm renews these only with an etcd that it upgrades itself. etcd reads them anew by itself.
-            for name in %5$s; do ./%6$s certs renew "$name" 2>&1 || exit; done
-            # Kubespray gives root a copy, whose certificate would end a year after the last but one upgrade.
-            copied=
-            ! cmp -s /etc/kubernetes/admin.conf /root/.kube/config || copied=yes
-            # In our own process group: it shall not outlive the connection.
-            case $(timeout --help 2>&1) in *--foreground*) stays=--foreground ;; *) stays= ;; esac
-            timeout $stays %2$d ./%3$s $options%4$s 2>&1
-            code=$?
-            if [ $code = 0 ] && [ -n "$copied" ]; then
-              cat /etc/kubernetes/admin.conf >/root/.kube/config
-            fi
-            exit $code
-            """
-                .formatted(
-                    Shell.quote(UpgradeAction.folder(action.version())),
-                    KUBEADM_LIMIT.toSeconds(),
-                    command,
-                    patches.map(folder -> " --patches=" + Shell.quote(folder)).orElse(""),
-                    action.stacked() ? "etcd-server etcd-peer etcd-healthcheck-client" : "",
-                    action.kubeadm()),
+            Script.of("kubeadm upgrade", "graft/controlplane/kubeadm-upgrade.sh")
+                .with("folder", UpgradeAction.folder(action.version()))
+                .with("kubeadm", action.kubeadm())
+                .with("seconds", KUBEADM_LIMIT)
+                .with(
+                    "certificates",
+                    action.stacked() ? "etcd-server etcd-peer etcd-healthcheck-client" : "")
+                .arguments(
+                    Stream.concat(words.stream(), patches.map("--patches="::concat).stream())
+                        .toList()),
             LIMIT);
     LOG.log(System.Logger.Level.INFO, "{0}: {1}\n{2}", host.name(), command, output.stdout());
     if (!output.ok()) {

@@ -67,7 +67,7 @@ public final class DnsUpgrade implements Work {
         });
     api.coreDns().setImage(image);
     return new Waiting(limit, PAUSE, progress)
-        .inVain(() -> api.coreDns().missing(image, ready), LOOK);
+        .timeout(() -> api.coreDns().missing(image, ready), LOOK);
   }
 
   @Override

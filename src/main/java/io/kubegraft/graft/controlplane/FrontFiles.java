@@ -2,13 +2,13 @@ package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.graft.copy.Rewrite;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// may hold passwords and keys, so they pass through memory only.
 final class FrontFiles {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final String LIST = Script.beside(FrontFiles.class, "front-files.sh");
+
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
   private static final Pattern BIND = Pattern.compile("(?m)^\\s*bind\\s.*$");
 
@@ -73,10 +73,10 @@ final class FrontFiles {
     for (String line :
         donor
             .must(
-                "# list the files of haproxy and keepalived\nset -- "
-                    + Shell.words(action.parts())
-                    + "\n"
-                    + LIST,
+                Script.of(
+                        "list the files of haproxy and keepalived",
+                        "graft/controlplane/front-files.sh")
+                    .arguments(action.parts()),
                 LIMIT)
             .lines()
             .toList()) {

@@ -1,18 +1,16 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.graft.step.LoadedCopy;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.Output;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Leads a host's haproxy to the API servers that there are: only its `server` lines change. It
@@ -22,8 +20,6 @@ public final class HaproxyUpdate implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(300);
-  private static final String RELOAD =
-      OwnProcesses.functions() + Script.beside(HaproxyUpdate.class, "haproxy-reload.sh");
 
   private final Host host;
   private final HaproxyServers action;
@@ -37,15 +33,15 @@ public final class HaproxyUpdate implements Work {
   public boolean check() {
     HaproxyConfig config = new HaproxyConfig(text());
     return config.leadsTo(action.servers())
-        && !loaded().exists()
+        && !file().isLoadDue()
         && isSeen(config)
         && missing(config).isEmpty();
   }
 
   @Override
   public String act(Progress progress) {
-    String old = text();
-    boolean wasLoaded = !loaded().exists();
+    ManagedFile file = file();
+    String old = file.text();
     HaproxyConfig config = new HaproxyConfig(old);
     if (!config.isOfTheApi(action.known())) {
       throw new StepException(
@@ -57,15 +53,17 @@ public final class HaproxyUpdate implements Work {
               + String.join(", ", action.servers().values()),
           Next.on(host.name(), "grep -n server " + path()));
     }
-    if (!config.leadsTo(action.servers())) {
+    boolean leads = config.leadsTo(action.servers());
+    if (!leads) {
       progress.at("writing haproxy.cfg");
-      HostFile.backup(host, path());
-      loaded().keep();
-      HostFile.fill(host, path(), config.leadingTo(action.servers(), action.known()));
+      file.backUp();
     }
-    progress.at("reloading haproxy");
-    reload(old, wasLoaded);
-    loaded().delete();
+    file.change(
+        leads ? old : config.leadingTo(action.servers(), action.known()),
+        () -> {
+          progress.at("reloading haproxy");
+          reload(file.path());
+        });
     progress.at("waiting until each API server answers through haproxy");
     new Waiting(REACH_LIMIT, PAUSE, progress)
         .until(
@@ -76,26 +74,15 @@ public final class HaproxyUpdate implements Work {
         + String.join(", ", action.servers().keySet().stream().sorted().toList());
   }
 
-  /// @param wasLoaded whether haproxy runs with the old text
-  private void reload(String old, boolean wasLoaded) {
-    Output output = host.run("# reload haproxy\nset -- " + path() + "\n" + RELOAD, LIMIT);
-    if (output.ok()) {
-      return;
-    }
-    HostFile.fill(host, path(), old);
-    if (wasLoaded) {
-      loaded().delete();
-    }
-    throw new StepException(
-        Code.PROXY,
-        host.name()
-            + ": haproxy did not take up its new configuration; the old one was put back: "
-            + output.tail(),
-        Next.on(host.name(), "haproxy -c -f " + path()).thenApply());
+  private void reload(String path) {
+    host.must(
+        Script.of("reload haproxy", "graft/controlplane/haproxy-reload.sh")
+            .arguments(List.of(path)),
+        LIMIT);
   }
 
-  private LoadedCopy loaded() {
-    return new LoadedCopy(host, path());
+  private ManagedFile file() {
+    return new ManagedFile(host, path(), Code.PROXY).mounted();
   }
 
   private String path() {
@@ -105,11 +92,7 @@ public final class HaproxyUpdate implements Work {
   }
 
   private String text() {
-    return host.read(path())
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElseThrow(() ->
-            new StepException(
-                Code.PROXY, host.name() + ": " + path() + " was deleted", Next.apply()));
+    return file().text();
   }
 
   /// Whether it can be told from outside which servers it uses.

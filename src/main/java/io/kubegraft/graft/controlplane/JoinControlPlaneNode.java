@@ -7,20 +7,17 @@ import io.kubegraft.cluster.UrlHost;
 import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinConfig;
 import io.kubegraft.graft.join.JoinFile;
-import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.join.Registration;
 import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.Processes;
+import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.observe.call.Kubeconfig;
 import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.observe.host.ModelProbe;
-import io.kubegraft.observe.host.OwnProcesses;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.problem.Code;
@@ -29,7 +26,8 @@ import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
-import io.kubegraft.view.run.Progress;
+import io.kubegraft.remote.Script;
+import io.kubegraft.time.Deadline;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -63,11 +61,6 @@ public final class JoinControlPlaneNode implements Work {
   private static final String LEFT = "/etc/kubernetes/kubeadm-controlplane.yaml";
 
   private static final String ETCD_MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
-
-  /// Those that kubeadm makes where it runs etcd; elsewhere files of these names may be somebody's.
-  private static final String ETCD_CERTIFICATES =
-      "apiserver-etcd-client.crt apiserver-etcd-client.key etcd/server.crt etcd/server.key"
-          + " etcd/peer.crt etcd/peer.key etcd/healthcheck-client.crt etcd/healthcheck-client.key";
 
   private static final Next AGAIN = Next.words("fix what it reports").thenApply();
   private static final List<String> PROGRAMS =
@@ -143,7 +136,7 @@ public final class JoinControlPlaneNode implements Work {
                 .formatted(
                     server.getKey(), points.isEmpty() ? "nowhere" : points, server.getValue()));
       }
-      if (new KubeconfigFile(newcomer, server.getKey()).isRestartDue()) {
+      if (new KubeconfigFile(newcomer, server.getKey(), Code.JOIN).isRestartDue()) {
         return Optional.of(server.getKey() + " was changed, and its reader not restarted");
       }
     }
@@ -215,7 +208,7 @@ public final class JoinControlPlaneNode implements Work {
     arrival.await(progress);
     progress.at("waiting for its API server");
     awaitOwn(config.bindPort(), progress);
-    point();
+    point(progress);
     api.nodes().label(action.nodeName(), registration.apiLabels());
     progress.at("waiting for all API servers and etcd");
     gate.pass(others, "after " + newcomer.name() + " has joined");
@@ -275,9 +268,9 @@ public final class JoinControlPlaneNode implements Work {
       return false;
     }
     int port = found.port().get();
-    long end = System.nanoTime() + patience.toNanos();
+    Deadline end = Deadline.in(patience);
     while (!planes.readyOn(newcomer, port).isHealthy()) {
-      if (System.nanoTime() > end) {
+      if (end.passed()) {
         return false;
       }
       progress.at("waiting for the API server of an earlier join");
@@ -309,21 +302,9 @@ public final class JoinControlPlaneNode implements Work {
   /// just been stopped.
   private void clear() {
     newcomer.must(
-        """
-        # remove an unfinished join
-        systemctl stop kubelet.service 2>/dev/null
-        cd /etc/kubernetes || exit 0
-        rm -f manifests/kube-apiserver.yaml manifests/kube-controller-manager.yaml \
-          manifests/kube-scheduler.yaml kubelet.conf bootstrap-kubelet.conf admin.conf \
-          super-admin.conf controller-manager.conf scheduler.conf \
-          /var/lib/kubelet/pki/kubelet-client-*
-        cd %s 2>/dev/null || exit 0
-        rm -f apiserver.crt apiserver.key apiserver-kubelet-client.crt \
-          apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key %s
-        """
-            .formatted(
-                Shell.quote(api.settings().certificatesDir()),
-                member.isPresent() ? ETCD_CERTIFICATES : ""),
+        Script.of("remove an unfinished join", "graft/controlplane/join-clear.sh")
+            .with("certificates", api.settings().certificatesDir())
+            .with("stacked", String.valueOf(member.isPresent())),
         LIMIT);
     Processes.end(newcomer, PROGRAMS);
     newcomer.must("systemctl enable kubelet.service 2>/dev/null || true", LIMIT);
@@ -331,18 +312,6 @@ public final class JoinControlPlaneNode implements Work {
       api.nodes().delete(action.nodeName());
     }
   }
-
-  /// The ends of what kubelet and API server had to say; neither writes secrets.
-  static final String LOGS =
-      "echo '%s'\n".formatted(KubeadmOutput.LOGS)
-          + UnitLog.ofLastStart("kubelet", 10)
-          + OwnProcesses.functions()
-          + """
-          for program in etcd kube-apiserver; do
-            log=$(pod_logs $program | head -n 1)
-            if [ -n "$log" ]; then echo "--- $program log:"; tail -n 10 "$log"; fi
-          done
-          """;
 
   private void awaitOwn(int port, Progress progress) {
     try {
@@ -358,33 +327,26 @@ public final class JoinControlPlaneNode implements Work {
               AGAIN);
     } catch (StepException e) {
       throw new StepException(
-          Code.JOIN, e.getMessage() + "\n" + newcomer.run(LOGS, LIMIT).stdout().strip(), AGAIN, e);
+          Code.JOIN,
+          e.getMessage() + "\n" + new StaticPod(newcomer, StaticPod.API_SERVER).logs(),
+          AGAIN,
+          e);
     }
   }
 
   /// kubeadm points each kubeconfig to this host's own address, or to the cluster's endpoint;
   /// Kubespray's siblings may point elsewhere. Who was pointed away from this host is started anew:
   /// it has read the file already.
-  private void point() {
+  private void point(Progress progress) {
     for (var wanted : wantedServers().entrySet()) {
-      String path = wanted.getKey();
-      Optional<byte[]> bytes = newcomer.read(path);
-      if (bytes.isEmpty()) {
-        throw new StepException(Code.JOIN, newcomer.name() + ": there is no " + path, AGAIN);
+      KubeconfigFile file = new KubeconfigFile(newcomer, wanted.getKey(), Code.JOIN);
+      if (file.pointsTo(wanted.getValue())) {
+        continue;
       }
-      String text = new String(bytes.get(), StandardCharsets.UTF_8);
-      String pointed =
-          Kubeconfig.pointedTo(text, wanted.getValue())
-              .orElseThrow(() ->
-                  new StepException(
-                      Code.JOIN, newcomer.name() + ": " + path + " names no server", AGAIN));
-      KubeconfigFile file = new KubeconfigFile(newcomer, path);
-      boolean differs = !pointed.equals(text);
-      if (file.isRestartDue()
-          || (differs && !Kubeconfig.server(text).map(this::isOwn).orElse(false))) {
-        file.replace(pointed);
-      } else if (differs) {
-        newcomer.write(path, pointed.getBytes(StandardCharsets.UTF_8), newcomer.modeOf(path));
+      if (!file.isRestartDue() && file.server().filter(this::isOwn).isPresent()) {
+        file.pointWithoutRestartTo(wanted.getValue());
+      } else {
+        file.pointTo(wanted.getValue(), progress);
       }
     }
   }

@@ -38,7 +38,7 @@ final class KubeProxyTrial {
 
   void end(Progress progress) {
     int needed = Math.min(TRIED_ON, kubeProxy.nodes());
-    Optional<String> late = new Waiting(limit, PAUSE, progress).inVain(() -> open(needed), LOOK);
+    Optional<String> late = new Waiting(limit, PAUSE, progress).timeout(() -> open(needed), LOOK);
     Optional<KubeProxyPod> stuck = seen.stream().filter(KubeProxyPod::stuck).findFirst();
     if (late.isEmpty() && stuck.isEmpty()) {
       kubeProxy.endTrial();
@@ -76,7 +76,7 @@ final class KubeProxyTrial {
     kubeProxy.setImage(trial.before());
     kubeProxy.endTrial();
     return new Waiting(limit, PAUSE, progress)
-        .inVain(
+        .timeout(
             () -> {
               List<KubeProxyPod> pods = kubeProxy.pods();
               return pods.size() >= kubeProxy.nodes()

@@ -4,12 +4,13 @@ import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.List;
 
 /// `kubeadm join` on a control plane's host, whole or one phase of it, with what lies there as
 /// {@link JoinFile}.
@@ -32,24 +33,13 @@ record KubeadmJoin(Host host, BootstrapToken token, String exports) {
     String command = "kubeadm join" + phase;
     Output output =
         host.run(
-            """
-            # kubeadm join
-            PATH=/usr/local/bin:/opt/bin:$PATH
-            %s
-            timeout %d "$(kubeadm_program)" join%s --config %s%s 2>&1
-            code=$?
-            if [ $code -ne 0 ]; then
-              %s
-            fi
-            exit $code
-            """
-                .formatted(
-                    RuntimeKind.functions() + exports,
-                    KUBEADM_LIMIT.toSeconds(),
-                    phase,
-                    JoinFile.PATH,
-                    options,
-                    JoinControlPlaneNode.LOGS),
+            Script.of("kubeadm join")
+                .with("seconds", KUBEADM_LIMIT)
+                .with("heading", KubeadmOutput.LOGS)
+                .arguments(
+                    List.of((phase + " --config " + JoinFile.PATH + options).strip().split(" +")))
+                .then(exports)
+                .file("graft/controlplane/join.sh"),
             LIMIT);
     String said = token.maskedIn(output.stdout());
     LOG.log(System.Logger.Level.INFO, "{0}: {1}{2}\n{3}", host.name(), command, options, said);
@@ -65,9 +55,8 @@ record KubeadmJoin(Host host, BootstrapToken token, String exports) {
   /// Whether this kubeadm lets the phase be called by itself.
   boolean knows(String phase) {
     return host.must(
-            "# kubeadm join phase --help\nPATH=/usr/local/bin:/opt/bin:$PATH\n"
-                + RuntimeKind.functions()
-                + "\"$(kubeadm_program)\" join phase --help 2>&1 || true",
+            Script.of("kubeadm join phase --help", "observe/host/runtime-kind.sh")
+                .then("\"$(kubeadm_program)\" join phase --help 2>&1 || true"),
             HELP_LIMIT)
         .lines()
         .anyMatch(line -> line.strip().startsWith(phase));

@@ -58,7 +58,7 @@ final class PodProxies {
 
   private static JsonNode manifest(Host host, String program) {
     String path = "/etc/kubernetes/manifests/" + program + ".yaml";
-    String text = new String(host.read(path).orElse(new byte[0]), StandardCharsets.UTF_8);
+    String text = host.readText(path).orElse("");
     try {
       Object pod = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
       return pod == null ? JSON.missingNode() : JSON.valueToTree(pod);

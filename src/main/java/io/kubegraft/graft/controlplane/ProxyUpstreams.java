@@ -1,18 +1,16 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.graft.step.LoadedCopy;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateProxy;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.stream.Collectors;
 
@@ -35,7 +33,7 @@ public final class ProxyUpstreams implements Work {
   private final Host host;
   private final UpdateProxy action;
   private final ReachedServers reached;
-  private final LoadedCopy loaded;
+  private final ManagedFile file;
 
   /// Not every node needs to have the same proxy.
   private final HaproxyUpdate haproxy;
@@ -43,7 +41,7 @@ public final class ProxyUpstreams implements Work {
   public ProxyUpstreams(Host host, UpdateProxy action) {
     this.host = host;
     this.action = action;
-    this.loaded = new LoadedCopy(host, Upstreams.PATH);
+    this.file = new ManagedFile(host, Upstreams.PATH, Code.PROXY);
     this.reached = new ReachedServers(host, action.servers());
     this.haproxy =
         new HaproxyUpdate(
@@ -60,7 +58,7 @@ public final class ProxyUpstreams implements Work {
     }
     Upstreams upstreams = upstreams();
     return upstreams.leadTo(action.servers())
-        && !loaded.exists()
+        && !file.isLoadDue()
         && reached.missingThrough(upstreams.listens()).isEmpty();
   }
 
@@ -73,12 +71,17 @@ public final class ProxyUpstreams implements Work {
 
   private String lead(Progress progress) {
     Upstreams upstreams = upstreams();
-    if (!upstreams.leadTo(action.servers())) {
+    boolean leads = upstreams.leadTo(action.servers());
+    if (!leads) {
       progress.at("writing nginx.conf");
-      write(upstreams.leadingTo(action.servers()));
+      file.backUp();
     }
-    progress.at("reloading nginx");
-    reload();
+    file.change(
+        leads ? file.text() : upstreams.leadingTo(action.servers()),
+        () -> {
+          progress.at("reloading nginx");
+          host.must(Script.of("reload nginx", "graft/controlplane/nginx-reload.sh"), LIMIT);
+        });
     progress.at("waiting until each API server answers through the proxy");
     awaitReached(upstreams(), progress);
     return "local proxy uses " + String.join(", ", action.servers());
@@ -111,26 +114,7 @@ public final class ProxyUpstreams implements Work {
   }
 
   private Upstreams upstreams() {
-    return host.read(Upstreams.PATH)
-        .map(bytes -> new Upstreams(host.name(), new String(bytes, StandardCharsets.UTF_8)))
-        .orElseThrow(() ->
-            new StepException(
-                Code.PROXY, host.name() + ": " + Upstreams.PATH + " was deleted", Next.apply()));
-  }
-
-  private void write(String text) {
-    HostFile.backup(host, Upstreams.PATH);
-    loaded.keep();
-    host.write(Upstreams.PATH, text.getBytes(StandardCharsets.UTF_8), host.modeOf(Upstreams.PATH));
-  }
-
-  private void reload() {
-    host.must(
-        "# reload nginx\n"
-            + OwnProcesses.functions()
-            + Script.beside(ProxyUpstreams.class, "nginx-reload.sh"),
-        LIMIT);
-    loaded.delete();
+    return new Upstreams(host.name(), file.text());
   }
 
   private void awaitReached(Upstreams upstreams, Progress progress) {

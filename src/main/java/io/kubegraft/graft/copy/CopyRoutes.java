@@ -8,6 +8,7 @@ import io.kubegraft.plan.step.EtcdAction.CopyEtcd;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction.CopyRelease;
 import io.kubegraft.remote.Host;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -180,9 +181,9 @@ public final class CopyRoutes {
 
   private static Duration throughHere(
       Host from, String sending, Host to, String receiving, LongConsumer passed) {
-    long begin = System.nanoTime();
+    long begin = Clock.SYSTEM.nanos();
     Copy.between(from, sending, to, receiving, passed);
-    return Duration.ofNanos(System.nanoTime() - begin);
+    return Clock.SYSTEM.since(begin);
   }
 
   private boolean mayGoStraight(Host from, Host to) {
@@ -195,10 +196,10 @@ public final class CopyRoutes {
     if (address == null || !mayGoStraight(from, to)) {
       return Optional.empty();
     }
-    long begin = System.nanoTime();
+    long begin = Clock.SYSTEM.nanos();
     try {
       DirectCopy.between(from, rate, sending, to, address, receiving, toConnect, passed);
-      return Optional.of(Duration.ofNanos(System.nanoTime() - begin));
+      return Optional.of(Clock.SYSTEM.since(begin));
     } catch (DirectCopy.NoWay e) {
       // Whatever it was, another way either works or tells.
       detours.put(way(from.name(), to.name()), String.valueOf(e.getMessage()));

@@ -1,10 +1,9 @@
 package io.kubegraft.graft.copy;
 
-import io.kubegraft.observe.host.Script;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.PlainWords;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -19,9 +18,6 @@ import java.util.function.LongConsumer;
 /// The receiver listens for one copy, on a port that a node has to have open anyway. Both ends show
 /// a certificate that was made for this copy, and take no other; the keys stay in memory.
 final class DirectCopy {
-  private static final String TLS = Script.beside(DirectCopy.class, "tls.sh");
-  private static final String SEND = Script.beside(DirectCopy.class, "send.sh");
-  private static final String RECEIVE = Script.beside(DirectCopy.class, "receive.sh");
 
   private static final Duration TO_LISTEN = Duration.ofSeconds(20);
 
@@ -96,10 +92,9 @@ final class DirectCopy {
           threads.submit(() ->
               to.drain(
                   script("consume", receiving, listens, receivers, senders)
-                      + "ports='"
-                      + ports
-                      + "'\n"
-                      + RECEIVE,
+                      .with("ports", ports)
+                      .file("graft/copy/receive.sh")
+                      .text(),
                   flow.sink(),
                   Copy.LIMIT));
       Future<Output> sender = receiver;
@@ -109,8 +104,10 @@ final class DirectCopy {
             threads.submit(() ->
                 from.drain(
                     script("produce", sending, listens, senders, receivers)
-                        + "port=%d\nlimit=%s\n".formatted(port, limit)
-                        + SEND,
+                        .with("port", port)
+                        .then("limit=" + limit)
+                        .file("graft/copy/send.sh")
+                        .text(),
                     flow.sink(),
                     Copy.LIMIT));
         if (!flow.begins(sender, toConnect)) {
@@ -148,17 +145,19 @@ final class DirectCopy {
   }
 
   /// The first line is how messages call it.
-  private static String script(
+  private static Script script(
       String function, String body, String address, OneTimeKeys own, OneTimeKeys peers) {
-    return body.lines().findFirst().filter(line -> line.startsWith("#")).orElse("# copy")
-        + "\n%s() {\n%s\n}\naddress=%s\ncertificate=%s\nkey=%s\npeer=%s\n"
-            .formatted(
-                function,
-                body,
-                Shell.quote(address),
-                Shell.quote(own.certificate()),
-                Shell.quote(own.key()),
-                Shell.quote(peers.certificate()))
-        + TLS;
+    return Script.of(
+            body.lines()
+                .findFirst()
+                .filter(line -> line.startsWith("# "))
+                .map(line -> line.substring(2))
+                .orElse("copy"))
+        .with("address", address)
+        .with("certificate", own.certificate())
+        .with("key", own.key())
+        .with("peer", peers.certificate())
+        .then("%s() {\n%s\n}".formatted(function, body))
+        .file("graft/copy/tls.sh");
   }
 }

@@ -1,6 +1,9 @@
 package io.kubegraft.graft.copy;
 
 import io.kubegraft.graft.copy.DirectCopy.NoWay;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
+import io.kubegraft.time.TimeLimits;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -60,7 +63,7 @@ final class DirectFlow implements Standstill.Flow {
         case "port" -> port = (int) number;
         case "at" -> {
           at = number;
-          firstReport = firstReport == 0 ? System.nanoTime() : firstReport;
+          firstReport = firstReport == 0 ? Clock.SYSTEM.nanos() : firstReport;
         }
         case "sent" -> sent = number;
         case "got" -> got = number;
@@ -75,8 +78,8 @@ final class DirectFlow implements Standstill.Flow {
 
   /// The port on which the receiver listens, once it does.
   synchronized int port(Future<?> receiver, Duration limit) throws InterruptedException, NoWay {
-    long end = System.nanoTime() + limit.toNanos();
-    while (port == UNKNOWN && !receiver.isDone() && System.nanoTime() - end < 0) {
+    Deadline end = Deadline.in(limit);
+    while (port == UNKNOWN && !receiver.isDone() && !end.passed()) {
       wait(PAUSE_MILLIS);
     }
     if (port <= 0) {
@@ -88,7 +91,8 @@ final class DirectFlow implements Standstill.Flow {
   /// Whether more goes out than a greeting, within this time from the sender's first word on.
   synchronized boolean begins(Future<?> sender, Duration limit) throws InterruptedException {
     while (at < GREETING && sent < 0 && !sender.isDone()) {
-      if (firstReport != 0 && System.nanoTime() - firstReport > limit.toNanos()) {
+      if (firstReport != 0
+          && Clock.SYSTEM.nanos() - firstReport > TimeLimits.stretched(limit).toNanos()) {
         return false;
       }
       wait(PAUSE_MILLIS);

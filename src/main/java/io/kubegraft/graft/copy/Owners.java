@@ -2,6 +2,7 @@ package io.kubegraft.graft.copy;
 
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -23,19 +24,7 @@ public final class Owners {
                 + Shell.words(List.copyOf(new TreeSet<>(users)))
                 + "; do echo \"$(id -gn \"$u\"):$(getent passwd \"$u\")\"; done",
             LIMIT);
-    StringBuilder script =
-        new StringBuilder(
-            """
-            # create users and groups
-            set -eu
-            group() { getent group "$1" >/dev/null || groupadd --system "$1"; }
-            user() {
-              group "$2"
-              getent passwd "$1" >/dev/null \\
-                || useradd --system --no-create-home --comment "$3" --home-dir "$4" --shell "$5" \\
-                  --gid "$2" "$1"
-            }
-            """);
+    StringBuilder script = new StringBuilder();
     new TreeSet<>(groups)
         .forEach(group -> script.append("group ").append(Shell.quote(group)).append('\n'));
     // GROUP:NAME:x:UID:GID:COMMENT:HOME:SHELL
@@ -48,6 +37,8 @@ public final class Owners {
                 .append("user ")
                 .append(Shell.words(List.of(fields[1], fields[0], fields[5], fields[6], fields[7])))
                 .append('\n'));
-    on.must(script.toString(), LIMIT);
+    on.must(
+        Script.of("create users and groups", "graft/copy/accounts.sh").then(script.toString()),
+        LIMIT);
   }
 }

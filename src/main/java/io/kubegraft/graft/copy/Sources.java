@@ -1,7 +1,7 @@
 package io.kubegraft.graft.copy;
 
 import io.kubegraft.remote.Host;
-import java.time.Duration;
+import io.kubegraft.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ final class Sources {
   /// A place with one of them, for one copy.
   final class Place implements AutoCloseable {
     private final Source source;
-    private final long begin = System.nanoTime();
+    private final long begin = Clock.SYSTEM.nanos();
     private long passed;
 
     private Place(Source source) {
@@ -81,7 +81,7 @@ final class Sources {
     }
 
     private boolean isHardlyUsed() {
-      return limit.isHardlyUsed(passed, Duration.ofNanos(System.nanoTime() - begin));
+      return limit.isHardlyUsed(passed, Clock.SYSTEM.since(begin));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.kubegraft.graft.copy;
 
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -32,14 +34,17 @@ final class Standstill {
   static boolean haveEnded(List<? extends Future<?>> ends, Flow flow, Duration limit)
       throws InterruptedException {
     long seen = 0;
-    long since = System.nanoTime();
+    long since = Clock.SYSTEM.nanos();
     for (Future<?> end : ends) {
       while (!hasEnded(end, limit)) {
-        long now = System.nanoTime();
+
         if (flow.total() != seen) {
           seen = flow.total();
-          since = now;
-        } else if (now - since > limit.toNanos() * patience(flow)) {
+          since = Clock.SYSTEM.nanos();
+        } else if (Clock.SYSTEM
+                .since(since)
+                .compareTo(TimeLimits.stretched(limit.multipliedBy(patience(flow))))
+            > 0) {
           return false;
         }
       }

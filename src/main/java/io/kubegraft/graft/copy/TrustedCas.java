@@ -1,8 +1,8 @@
 package io.kubegraft.graft.copy;
 
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -67,11 +67,9 @@ public final class TrustedCas {
     }
     List<String> trusted =
         host.must(
-                "# check the trusted CAs\n"
-                    + Script.beside(Script.class, "trusts.sh")
-                    + "printf '%s\\n' "
-                    + Shell.words(files)
-                    + " | trusts\n",
+                Script.of("check the trusted CAs", "observe/host/trusts.sh")
+                    .arguments(files)
+                    .then("printf '%s\\n' \"$@\" | trusts"),
                 LIMIT)
             .lines()
             .toList();

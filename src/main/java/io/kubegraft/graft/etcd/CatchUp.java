@@ -10,9 +10,9 @@ import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /// Waits until a learner has all that the leader has.
 ///
@@ -90,10 +90,10 @@ final class CatchUp {
   /// @return how it stands in the end
   /// @throws StepException if it stands still
   Seen await(String memberId, Work.Progress progress) {
-    long moved = System.nanoTime();
+    Deadline end = Deadline.in(patience);
     Optional<Seen> last = Optional.empty();
     int ends = 0;
-    OptionalLong silent = OptionalLong.empty();
+    Optional<Deadline> silent = Optional.empty();
     boolean startedAnew = false;
     while (true) {
       EtcdUnit.Watch watch = unit.watch(dataFolder);
@@ -109,26 +109,26 @@ final class CatchUp {
         }
         pause(BEFORE_NEXT_START);
         unit.start();
-        moved = System.nanoTime();
+        end = end.renewed();
       }
       if (seen.started() || !seen.learns() || !seen.hasDatabase(watch.database())) {
-        silent = OptionalLong.empty();
+        silent = Optional.empty();
       } else if (silent.isEmpty()) {
-        silent = OptionalLong.of(System.nanoTime());
-      } else if (!startedAnew && since(silent.getAsLong()).compareTo(silence(seen.whole())) > 0) {
+        silent = Optional.of(Deadline.in(silence(seen.whole())));
+      } else if (!startedAnew && silent.get().passed()) {
         startedAnew = true;
         progress.at("restarting etcd");
         unit.stop();
         unit.start();
-        moved = System.nanoTime();
+        end = end.renewed();
       }
       boolean moves =
           last.map(before -> before.applied() != seen.applied() || before.size() != seen.size())
               .orElse(true);
       if (moves) {
-        moved = System.nanoTime();
-      } else if (since(moved).compareTo(patience) > 0) {
-        throw failure("no progress for " + patience.toSeconds() + " s", seen);
+        end = end.renewed();
+      } else if (end.passed()) {
+        throw failure("no progress for " + end.said(), seen);
       }
       last = Optional.of(seen);
       pause(PAUSE);
@@ -138,10 +138,6 @@ final class CatchUp {
   /// Before it serves, etcd reads its whole database into an index, which takes its time.
   private static Duration silence(long database) {
     return SILENT.plus(FOR_A_GIGABYTE.multipliedBy(database).dividedBy(1 << 30));
-  }
-
-  private static Duration since(long begin) {
-    return Duration.ofNanos(System.nanoTime() - begin);
   }
 
   /// How a member stands that is up as far as anybody knows.

@@ -11,6 +11,7 @@ import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,105 +41,12 @@ public final class EtcdCertificates implements Work {
   /// Harmless in a shell's word, in a file's name and in openssl's configuration.
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.:-]*|::[0-9a-f:]*");
 
-  /// Prints the pairs that are not good, each with what is wrong. `$wanted` are the names that a
-  /// server's certificate has to answer to; the others are shown by clients only.
-  private static final String JUDGE =
-      """
-      judge() {
-        c=$1/$2.pem k=$1/$2-key.pem
-        if [ ! -s "$c" ] || [ ! -s "$k" ]; then
-          if [ -e "$c" ] || [ -e "$k" ]; then echo "incomplete: certificate or key is missing"
-          else echo "missing"; fi
-          return
-        fi
-        openssl verify -CAfile "$1/ca.pem" "$c" >/dev/null 2>&1 \\
-          || { echo "not signed by $1/ca.pem, or expired"; return; }
-        [ "$(openssl x509 -noout -pubkey -in "$c")" = "$(openssl pkey -pubout -in "$k" 2>/dev/null)" ] \\
-          || { echo "the key does not match the certificate"; return; }
-        case $2 in member-*) ;; *) return ;; esac
-        for n in $dns; do
-          case $(openssl x509 -noout -checkhost "$n" -in "$c") in
-            *'does match'*) ;;
-            *) echo "does not name $n"; return ;;
-          esac
-        done
-        for a in $addresses; do
-          case $(openssl x509 -noout -checkip "$a" -in "$c") in
-            *'does match'*) ;;
-            *) echo "does not name $a"; return ;;
-          esac
-        done
-      }
-      """;
-
-  private static final String MAKE =
-      """
-      umask 077
-      now=$(date -u +%Y%m%dT%H%M%SZ)
-      trap 'rm -rf "$aside"' EXIT
-      trap 'exit 143' TERM HUP INT
-      rm -rf "$aside"
-      mkdir "$aside"
-      [ -s "$folder/ca-key.pem" ] || { echo "there is no $folder/ca-key.pem" >&2; exit 1; }
-      [ "$(openssl x509 -noout -pubkey -in "$folder/ca.pem")" = "$(openssl pkey -pubout -in "$folder/ca-key.pem")" ] \\
-        || { echo "ca-key.pem is not the key of ca.pem" >&2; exit 1; }
-      for pair in $pairs; do
-        wrong=$(judge "$folder" "$pair")
-        [ -n "$wrong" ] || continue
-        case $wrong in
-          missing | incomplete* | 'does not name'*) ;;
-          *) echo "$folder/$pair.pem: $wrong" >&2; exit 3 ;;
-        esac
-        printf '%s' "$config" > "$aside/openssl.conf"
-        openssl genrsa -out "$aside/$pair-key.pem" 2048 2>/dev/null
-        openssl req -new -sha256 -key "$aside/$pair-key.pem" -subj "/CN=etcd-${pair%%.*}" \\
-          -config "$aside/openssl.conf" -out "$aside/csr"
-        openssl x509 -req -sha256 -in "$aside/csr" -CA "$folder/ca.pem" -CAkey "$folder/ca-key.pem" \\
-          -CAserial "$aside/srl" -CAcreateserial -days 36500 -extensions ssl_client \\
-          -extfile "$aside/openssl.conf" -out "$aside/$pair.pem" 2>"$aside/said" || { cat "$aside/said" >&2; exit 1; }
-        chown --reference="$folder/ca.pem" "$aside/$pair.pem" "$aside/$pair-key.pem"
-        chmod --reference="$folder/ca.pem" "$aside/$pair.pem"
-        chmod --reference="$folder/ca-key.pem" "$aside/$pair-key.pem"
-        sync "$aside/$pair.pem" "$aside/$pair-key.pem" 2>/dev/null || sync
-        for f in "$pair-key.pem" "$pair.pem"; do
-          if [ -e "$folder/$f" ]; then mv "$folder/$f" "$folder/$f.old-$now"; fi
-          mv "$aside/$f" "$folder/$f"
-        done
-        echo "made $pair"
-      done
-      """;
-
   /// Owner, group and mode of the folder and of what will be sent.
   private static final String OWNERS =
       """
       cd "$folder"
       stat -c '%U %G %a' .
       for f in $files; do stat -L -c '%U %G' "$f"; done
-      """;
-
-  private static final String RECEIVE =
-      """
-      umask 077
-      parent=${folder%/*}
-      if [ ! -d "$parent" ]; then install -d -o "$owner" -g "$group" -m "$mode" "$parent"; fi
-      if [ ! -d "$folder" ]; then install -d -o "$owner" -g "$group" -m "$mode" "$folder"; fi
-      trap 'rm -rf "$aside"' EXIT
-      trap 'exit 143' TERM HUP INT
-      rm -rf "$aside"
-      mkdir "$aside"
-      tar -C "$aside" -xpf -
-      cat >/dev/null
-      for f in $files; do
-        [ -s "$aside/$f" ] || { echo "$f was not received" >&2; exit 1; }
-        if [ ! -e "$folder/$f" ]; then :
-        elif cmp -s "$aside/$f" "$folder/$f"; then continue
-        else
-          echo "$folder/$f already exists and is different from the new one" >&2
-          exit 3
-        fi
-      done
-      (cd "$aside" && sync $files 2>/dev/null) || sync
-      for f in $files; do [ -e "$folder/$f" ] || mv "$aside/$f" "$folder/$f"; done
       """;
 
   private final Host signer;
@@ -194,28 +102,20 @@ public final class EtcdCertificates implements Work {
 
   /// What is not there or not good, one a line.
   private List<String> missing() {
-    String script =
-        "# check the etcd certificates\n"
-            + values()
-            + JUDGE
-            + """
-            [ ! -e "$aside" ] || echo "$aside: left by an interrupted run"
-            if [ ! -s "$folder/ca.pem" ]; then echo "ca.pem: missing"; exit 0; fi
-            for pair in $pairs; do
-              wrong=$(judge "$folder" "$pair")
-              [ -z "$wrong" ] || echo "$pair: $wrong"
-            done
-            """
-            + (action.withCaKey()
-                ? "[ -s \"$folder/ca-key.pem\" ] || echo 'ca-key.pem: missing'\n"
-                : "")
-            + linkTests();
+    Script script =
+        script("check the etcd certificates")
+            .file("graft/etcd/certificates-check.sh")
+            .then(
+                action.withCaKey()
+                    ? "[ -s \"$folder/ca-key.pem\" ] || echo 'ca-key.pem: missing'"
+                    : "")
+            .then(linkTests());
     List<String> missing = new ArrayList<>(newcomer.must(script, LIMIT).lines().toList());
     if (missing.isEmpty() && !ca(signer).equals(ca(newcomer))) {
       missing.add("ca.pem: not the same as on " + signer.name());
     }
     if (missing.isEmpty()
-        && !signer.run("# check for old files\n" + values() + "[ ! -e \"$aside\" ]", LIMIT).ok()) {
+        && !signer.run(script("check for old files").then("[ ! -e \"$aside\" ]"), LIMIT).ok()) {
       missing.add("an interrupted run left files on " + signer.name());
     }
     return missing;
@@ -230,7 +130,10 @@ public final class EtcdCertificates implements Work {
   private List<String> sign() {
     Output output =
         signer.run(
-            "# sign etcd certificates\nset -eu\n" + values() + config() + JUDGE + MAKE, LIMIT);
+            script("sign etcd certificates")
+                .with("config", config())
+                .file("graft/etcd/certificates-sign.sh"),
+            LIMIT);
     if (output.exit() == 3) {
       throw new StepException(
           Code.ETCD_CERTIFICATES,
@@ -252,7 +155,7 @@ public final class EtcdCertificates implements Work {
   private void bring() {
     List<String[]> owners =
         signer
-            .must("# read owners\nset -eu\n" + values() + OWNERS, LIMIT)
+            .must(script("read owners").then("set -eu").then(OWNERS), LIMIT)
             .lines()
             .map(line -> line.split(" "))
             .toList();
@@ -267,7 +170,7 @@ public final class EtcdCertificates implements Work {
           "# send etcd certificates\nexec tar -C %s -h -cf - %s"
               .formatted(Shell.quote(action.folder()), Shell.words(files())),
           newcomer,
-          frame(owners.getFirst()) + RECEIVE,
+          receiving(owners.getFirst()).text(),
           _ -> {});
     } catch (RemoteException e) {
       if (e.kind() != RemoteException.Kind.COMMAND || !e.host().equals(newcomer.name())) {
@@ -284,10 +187,12 @@ public final class EtcdCertificates implements Work {
   }
 
   /// @param folder owner, group and mode
-  private String frame(String[] folder) {
-    return "# receive etcd certificates\nset -eu\nowner=%s\ngroup=%s\nmode=%s\n"
-            .formatted(Shell.quote(folder[0]), Shell.quote(folder[1]), folder[2])
-        + values();
+  private Script receiving(String[] folder) {
+    return script("receive etcd certificates")
+        .with("owner", folder[0])
+        .with("group", folder[1])
+        .with("mode", folder[2])
+        .file("graft/etcd/certificates-receive.sh");
   }
 
   private void link() {
@@ -332,22 +237,14 @@ public final class EtcdCertificates implements Work {
     return files;
   }
 
-  private String values() {
-    return """
-    folder=%s
-    aside=$folder/.kubegraft.%s
-    pairs=%s
-    dns=%s
-    addresses=%s
-    files=%s
-    """
-        .formatted(
-            Shell.quote(action.folder()),
-            newcomer.name(),
-            Shell.quote(String.join(" ", action.pairs())),
-            Shell.quote(String.join(" ", action.dnsNames())),
-            Shell.quote(String.join(" ", action.addresses())),
-            Shell.quote(String.join(" ", files())));
+  private Script script(String title) {
+    return Script.of(title)
+        .with("folder", action.folder())
+        .with("aside", action.folder() + "/.kubegraft." + newcomer.name())
+        .with("pairs", String.join(" ", action.pairs()))
+        .with("dns", String.join(" ", action.dnsNames()))
+        .with("addresses", String.join(" ", action.addresses()))
+        .with("files", String.join(" ", files()));
   }
 
   /// As Kubespray's openssl.conf has it.
@@ -379,6 +276,6 @@ public final class EtcdCertificates implements Work {
     for (String address : new LinkedHashSet<>(action.addresses())) {
       text.append("IP.").append(number++).append(" = ").append(address).append('\n');
     }
-    return "config=" + Shell.quote(text.toString()) + "\n";
+    return text.toString();
   }
 }

@@ -5,7 +5,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -63,21 +63,7 @@ final class EtcdData {
   }
 
   Content look() {
-    String told =
-        host.must(
-                """
-                # check the etcd data folder
-                d=%s
-                if [ -e "$d/%s" ]; then echo "marked $(cat "$d/%2$s")"
-                elif [ ! -e "$d" ]; then echo empty
-                elif find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '.kubegraft-*' \\
-                  | grep -q .; then echo other
-                else echo empty
-                fi
-                """
-                    .formatted(Shell.quote(folder), MARK),
-                LIMIT)
-            .strip();
+    String told = host.must(script("check", MARK).then("look"), LIMIT).strip();
     return switch (told) {
       case "empty" -> new Content.Empty();
       case "other" -> new Content.Other();
@@ -113,24 +99,11 @@ final class EtcdData {
 
   /// The member that was about to be removed when it was marked.
   Optional<String> removing() {
-    return host.read(folder + "/" + REMOVING)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8).strip())
-        .filter(id -> !id.isEmpty());
+    return host.readText(folder + "/" + REMOVING).map(String::strip).filter(id -> !id.isEmpty());
   }
 
   private void mark(String memberId, String mark) {
-    host.must(
-        """
-        # mark the etcd data folder
-        set -eu
-        d=%s
-        [ -d "$d" ] || install -d -m 700 "$d"
-        f=$d/%s
-        printf '%%s\\n' %s > "$f"
-        sync "$f" "$d" 2>/dev/null || sync
-        """
-            .formatted(Shell.quote(folder), mark, Shell.quote(memberId)),
-        LIMIT);
+    host.must(script("mark", mark).with("id", memberId).then("mark_as \"$id\""), LIMIT);
   }
 
   void unmark() {
@@ -148,17 +121,13 @@ final class EtcdData {
     clear(REMOVING);
   }
 
+  private Script script(String verb, String mark) {
+    return Script.of(verb + " the etcd data folder", "graft/etcd/data.sh")
+        .with("d", folder)
+        .with("mark", mark);
+  }
+
   private void clear(String mark) {
-    host.must(
-        """
-        # clear the etcd data folder
-        set -eu
-        d=%s
-        [ -e "$d/%s" ] || exit 0
-        find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name %2$s -exec rm -rf {} +
-        rm -f "$d/%2$s"
-        """
-            .formatted(Shell.quote(folder), mark),
-        LIMIT);
+    host.must(script("clear", mark).then("clear_marked"), LIMIT);
   }
 }

@@ -1,12 +1,12 @@
 package io.kubegraft.graft.etcd;
 
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.EtcdAction.PeerList;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -49,12 +49,12 @@ public final class EtcdPeerList implements Work {
 
   /// How etcd is started on a host: as a service, or in kubeadm's pod.
   static Optional<EtcdEnv> find(Host host) {
-    return host.read(EtcdEnv.PATH)
-        .map(bytes -> new EtcdEnv(new String(bytes, StandardCharsets.UTF_8)))
+    return host.readText(EtcdEnv.PATH)
+        .map(EtcdEnv::new)
         .or(() ->
-            host.read(EtcdEnv.POD)
-                .or(() -> host.read(EtcdEnv.POD_KEPT))
-                .map(bytes -> EtcdEnv.ofPod(new String(bytes, StandardCharsets.UTF_8))));
+            host.readText(EtcdEnv.POD)
+                .or(() -> host.readText(EtcdEnv.POD_KEPT))
+                .map(EtcdEnv::ofPod));
   }
 
   static EtcdEnv read(Host host) {
@@ -64,9 +64,7 @@ public final class EtcdPeerList implements Work {
                 Code.ETCD_LIST, host.name() + ": there is no " + EtcdEnv.PATH, Next.apply()));
   }
 
-  /// Whole or not at all, with the owner and mode that it has.
   static void write(Host host, EtcdEnv env) {
-    host.write(
-        EtcdEnv.PATH, env.text().getBytes(StandardCharsets.UTF_8), host.modeOf(EtcdEnv.PATH));
+    new ManagedFile(host, EtcdEnv.PATH, Code.ETCD_LIST).replace(env.text());
   }
 }

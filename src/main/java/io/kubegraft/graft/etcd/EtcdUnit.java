@@ -1,8 +1,8 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.UnitLog;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 
@@ -42,16 +42,8 @@ final class EtcdUnit {
   Watch watch(String dataFolder) {
     String[] told =
         host.must(
-                """
-                # check etcd.service
-                property() { systemctl show -p "$1" %s | sed 's/^[^=]*=//'; }
-                d=%s/member/snap
-                b=0
-                [ ! -d "$d" ] || b=$(du -sk "$d" 2>/dev/null | cut -f 1)
-                db=$(stat -c %%s "$d/db" 2>/dev/null)
-                echo "$(property ActiveState) $(property SubState) ${b:-0} ${db:-0}"
-                """
-                    .formatted(NAME, Shell.quote(dataFolder)),
+                Script.of("check etcd.service", "graft/etcd/unit-state.sh")
+                    .with("folder", dataFolder),
                 LIMIT)
             .strip()
             .split(" ");
@@ -65,17 +57,7 @@ final class EtcdUnit {
   /// until {@link #settle}, or the next boot.
   void start() {
     host.must(
-        """
-        # start etcd.service
-        set -eu
-        mkdir -p %2$s
-        printf '[Service]\nTimeoutStartSec=infinity\n' > %2$s/kubegraft.conf
-        systemctl daemon-reload
-        systemctl enable %1$s 2>/dev/null
-        systemctl reset-failed %1$s 2>/dev/null || :
-        systemctl start --no-block %1$s
-        """
-            .formatted(NAME, PATIENCE),
+        Script.of("start etcd.service", "graft/etcd/unit-start.sh").with("patience", PATIENCE),
         LIMIT);
   }
 
@@ -106,6 +88,6 @@ final class EtcdUnit {
 
   /// The last lines of its log.
   List<String> log() {
-    return host.run(UnitLog.ofLastStart(NAME, 12), LIMIT).stdout().lines().toList();
+    return UnitLog.of(host, NAME, 12).lines().toList();
   }
 }

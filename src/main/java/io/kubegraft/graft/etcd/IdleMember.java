@@ -18,27 +18,24 @@ final class IdleMember {
 
   /// @return why it stays, empty if it is gone
   static Optional<String> remove(EtcdApi etcd, String id, String peerUrl) {
-    long end = System.nanoTime() + LIMIT.toNanos();
-    while (true) {
-      EtcdState state = etcd.state();
-      boolean listed = state.members().stream().anyMatch(member -> member.id().equals(id));
-      if (!listed && !state.members().isEmpty()) {
-        return Optional.empty();
-      }
-      Optional<String> refusal = QuorumRule.mayTakeBack(state, id, peerUrl);
-      if (refusal.isEmpty()) {
-        try {
-          etcd.remove(state, id);
-          continue;
-        } catch (EtcdCallException e) {
-          refusal = Optional.of(String.valueOf(e.getMessage()));
-        }
-      }
-      if (System.nanoTime() > end) {
-        return refusal;
-      }
-      Waiting.pause(
-          PAUSE, "interrupted while the member at " + peerUrl + " was removed", Next.apply());
+    return new Waiting(LIMIT, PAUSE, (_, _, _) -> {})
+        .stillMissing(() -> tried(etcd, id, peerUrl), Next.apply());
+  }
+
+  private static Optional<String> tried(EtcdApi etcd, String id, String peerUrl) {
+    EtcdState state = etcd.state();
+    if (!state.members().isEmpty()
+        && state.members().stream().noneMatch(member -> member.id().equals(id))) {
+      return Optional.empty();
     }
+    return QuorumRule.mayTakeBack(state, id, peerUrl)
+        .or(() -> {
+          try {
+            etcd.remove(state, id);
+            return Optional.of("etcd has not confirmed it yet");
+          } catch (EtcdCallException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+          }
+        });
   }
 }

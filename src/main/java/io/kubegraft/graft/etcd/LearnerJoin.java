@@ -15,6 +15,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +116,7 @@ public final class LearnerJoin implements Work {
   }
 
   private EtcdApi.Added add() {
-    long end = System.nanoTime() + ADDING.toNanos();
+    Deadline end = Deadline.in(ADDING);
     boolean unanswered = false;
     while (true) {
       EtcdState state = guarded(unanswered);
@@ -127,7 +128,7 @@ public final class LearnerJoin implements Work {
         return etcd.addLearner(state, action.peerUrl());
       } catch (EtcdCallException e) {
         unanswered |= !e.refused();
-        if (e.refused() || System.nanoTime() > end) {
+        if (e.refused() || end.passed()) {
           throw new StepException(
               Code.ETCD_LEARNER,
               "%s: %s (%s) could not be added to etcd: %s\n%s"
@@ -150,7 +151,7 @@ public final class LearnerJoin implements Work {
   ///
   /// @param unanswered whether such an add was made
   private EtcdState guarded(boolean unanswered) {
-    long end = System.nanoTime() + GUARD.toNanos();
+    Deadline end = Deadline.in(GUARD);
     while (true) {
       EtcdState state = etcd.state();
       if (ours(state).isPresent()) {
@@ -160,7 +161,7 @@ public final class LearnerJoin implements Work {
       if (refusal.isEmpty()) {
         return state;
       }
-      if (System.nanoTime() > end) {
+      if (end.passed()) {
         throw new StepException(
             Code.ETCD_LEARNER,
             "%s: %s is not added, because %s\n%s"

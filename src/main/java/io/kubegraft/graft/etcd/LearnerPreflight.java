@@ -10,8 +10,9 @@ import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,21 +115,9 @@ final class LearnerPreflight {
   private Disk measured() {
     String[] told =
         host.must(
-                """
-                # test the disk
-                d=%s
-                while [ ! -d "$d" ]; do d=$(dirname "$d"); done
-                f=$d/.kubegraft-latency
-                trap 'rm -f "$f"' EXIT
-                a=$(date +%%s%%N)
-                timeout 20 dd if=/dev/zero of="$f" bs=2300 count=%d oflag=dsync 2>/dev/null
-                code=$?
-                b=$(date +%%s%%N)
-                rm -f "$f"
-                set -- $(df -Pk "$d" | tail -n 1)
-                echo "$code $(((b - a) / 1000000)) $4"
-                """
-                    .formatted(Shell.quote(folder), WRITES),
+                Script.of("test the disk", "graft/etcd/disk-test.sh")
+                    .with("d", folder)
+                    .with("writes", WRITES),
                 LIMIT)
             .strip()
             .split(" ");
@@ -139,9 +128,9 @@ final class LearnerPreflight {
   }
 
   private void disk(long size, Progress progress, List<String> troubles) {
-    long end = System.nanoTime() + patience.toNanos();
+    Deadline end = Deadline.in(patience);
     Disk disk = measured();
-    while (disk.millis() > SLOWEST_MILLIS && System.nanoTime() < end) {
+    while (disk.millis() > SLOWEST_MILLIS && !end.passed()) {
       progress.at("the disk is busy (%d ms a write); testing it again".formatted(disk.millis()));
       Waiting.pause(PAUSE, host.name() + ": interrupted while its disk was tested", Next.apply());
       disk = measured();

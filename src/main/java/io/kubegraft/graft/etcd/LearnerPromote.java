@@ -13,6 +13,7 @@ import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -57,7 +58,7 @@ public final class LearnerPromote implements Work {
   }
 
   private void promote(Progress progress) {
-    long moved = System.nanoTime();
+    Deadline end = Deadline.in(PATIENCE);
     long applied = -1;
     while (true) {
       EtcdState state = etcd.state();
@@ -87,10 +88,10 @@ public final class LearnerPromote implements Work {
       }
       long now = CatchUp.look(etcd, ours.id()).applied();
       if (now != applied && inTheWay.orElse("").contains("in sync with leader")) {
-        moved = System.nanoTime();
+        end = end.renewed();
       }
       applied = now;
-      if (System.nanoTime() - moved > PATIENCE.toNanos()) {
+      if (end.passed()) {
         throw failure(inTheWay.orElse("no reason is known"));
       }
       sleep();

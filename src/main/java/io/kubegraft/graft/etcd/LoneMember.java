@@ -5,8 +5,8 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.RecoveryAction.BecomeAlone;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,66 +23,7 @@ public final class LoneMember implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(15);
 
   /// Replaying a long log on a slow disk takes minutes.
-  private static final int SECONDS = 600;
-
-  private static final String FORCE =
-      """
-      # Whoever is stopped while it does this goes on with the same the next time.
-      etcd_copy
-      etcd_stop
-      port() { echo "$1" | sed -e 's/,.*//' -e 's/.*://' -e 's#/.*##'; }
-      scheme() { echo "${1%%:*}"; }
-      client=$(scheme "$ETCDCTL_ENDPOINTS")://127.0.0.1:$(port "$ETCDCTL_ENDPOINTS")
-      peer=$(scheme "$ETCD_INITIAL_ADVERTISE_PEER_URLS")://127.0.0.1:$(port "$ETCD_INITIAL_ADVERTISE_PEER_URLS")
-      owner=$(stat -c %u:%g "$d/member")
-      log=$(mktemp /run/kubegraft-etcd.XXXXXX)
-      (
-        # By the flags alone: etcd refuses to guess which of two is meant.
-        unset ETCD_LISTEN_CLIENT_URLS ETCD_LISTEN_PEER_URLS ETCD_LISTEN_METRICS_URLS ETCD_FORCE_NEW_CLUSTER
-        # No `timeout` in between: told to end while it starts etcd, it would leave that running.
-        exec "$program" --force-new-cluster --listen-client-urls="$client" --listen-peer-urls="$peer"
-      ) >"$log" 2>&1 </dev/null &
-      pid=$!
-      ended() {
-        kill "$pid" 2>/dev/null || return 0
-        n=0
-        while kill -0 "$pid" 2>/dev/null; do
-          n=$((n + 1))
-          [ $n -lt 50 ] || kill -9 "$pid" 2>/dev/null || :
-          sleep 0.2
-        done
-      }
-      trap 'ended; rm -f "$log"' EXIT
-      trap 'exit 143' TERM HUP INT
-      end=$(($(date +%s) + seconds))
-      until ETCDCTL_ENDPOINTS=$client timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint health >/dev/null 2>&1; do
-        if ! kill -0 "$pid" 2>/dev/null || [ "$(date +%s)" -ge "$end" ]; then
-          tail -n 12 "$log" >&2
-          exit 1
-        fi
-        sleep 0.3
-      done
-      ended
-      chown -R "$owner" "$d/member"
-      """;
-
-  private static final String START =
-      """
-      etcd_start
-      n=0
-      until timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint health >/dev/null 2>&1; do
-        n=$((n + 1))
-        [ $n -lt 200 ] || { echo "etcd does not answer" >&2; exit 1; }
-        sleep 0.3
-      done
-      # ID, status, name, peer URLs, client URLs, whether it is a learner. The voter is this member itself, whatever
-      # its peer URLs are.
-      "$etcdctl" member list -w simple | while read -r line; do
-        case $line in *', true') "$etcdctl" member remove "${line%%,*}" </dev/null ;; esac
-      done >/dev/null
-      # From here on this is the cluster, and no data that a recovery is still changing.
-      rm -rf "$mark" "$etcd_copied"
-      """;
+  private static final Duration REPLAY = Duration.ofMinutes(10);
 
   private final OwnEtcd etcd;
   private final BecomeAlone action;
@@ -104,13 +45,10 @@ public final class LoneMember implements Work {
       }
       progress.at("dropping the lost members from its list");
       etcd.must(
-          "make the etcd member a cluster of one",
-          "d=%s\nseconds=%d\nmark=%s\n[ -e \"$mark\" ]\necho changed >>\"$mark\"\nsync\n"
-                  .formatted(
-                      Shell.quote(action.folder()),
-                      SECONDS,
-                      Shell.quote(DataCopy.mark(action.folder())))
-              + FORCE,
+          Script.of("make the etcd member a cluster of one", "graft/etcd/force-new-cluster.sh")
+              .with("d", action.folder())
+              .with("seconds", REPLAY)
+              .with("mark", DataCopy.mark(action.folder())),
           LIMIT);
     }
     start(etcd, action.folder(), action.name(), action.peerUrl(), progress);
@@ -123,16 +61,19 @@ public final class LoneMember implements Work {
 
   /// The service as ever, with itself alone on its list.
   static void start(OwnEtcd etcd, String folder, String name, String peerUrl, Progress progress) {
+    progress.at("starting etcd");
+    etcd.must(
+        Script.of("start the etcd member alone", "graft/etcd/start-alone.sh")
+            .with("mark", DataCopy.mark(folder)),
+        LIMIT);
+    // Only now: a stopped member that lists itself alone looks like one that only has to be
+    // started,
+    // and the next run would not continue.
     // kubeadm writes the list into the pod's flags, where etcd with data doesn't read it.
     if (etcd.host().read(EtcdEnv.PATH).isPresent()) {
       EtcdPeerList.write(
           etcd.host(), EtcdPeerList.read(etcd.host()).withPeers(List.of(name + "=" + peerUrl)));
     }
-    progress.at("starting etcd");
-    etcd.must(
-        "start the etcd member alone",
-        "mark=%s\n".formatted(Shell.quote(DataCopy.mark(folder))) + START,
-        LIMIT);
   }
 
   static OwnEtcd.Standing proven(OwnEtcd etcd, long revision) {

@@ -10,6 +10,7 @@ import io.kubegraft.plan.step.RemovalAction.CleanMember;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,25 +67,9 @@ public final class MemberCleaning implements Work {
     new EtcdUnit(host).stopAndDisable();
     progress.at("deleting its data and keys");
     data.clearRemoved();
-    // A node that stays keeps the certificate that its API server, or its pod network, shows etcd.
     host.must(
-        """
-        # delete the keys of the etcd member
-        stays=%d
-        d=/etc/ssl/etcd
-        [ -d "$d" ] || exit 0
-        if [ "$stays" = 0 ]; then rm -rf "$d"; exit; fi
-        keep=$(for f in $(grep -o '/etc/ssl/etcd/[^ ,\\"]*' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null); do
-          echo "$f"; readlink -f "$f"; done)
-        for f in "$d"/ssl/*; do
-          case $f in
-            */ca.pem) continue ;;
-            */node-*) [ -n "$keep" ] || continue ;;
-          esac
-          echo "$keep" | grep -qxF "$f" || rm -f "$f"
-        done
-        """
-            .formatted(action.nodeStays() ? 1 : 0),
+        Script.of("delete the keys of the etcd member", "graft/etcd/delete-keys.sh")
+            .with("stays", action.nodeStays() ? 1 : 0),
         LIMIT);
     // Last: without it nobody would know where the data are.
     host.must(
@@ -111,7 +96,7 @@ public final class MemberCleaning implements Work {
     if (id.isEmpty()) {
       return data.look() instanceof EtcdData.Content.Empty
           ? Optional.empty()
-          : Optional.of("kubegraft did not remove the member whose data they are");
+          : Optional.of("it has the data of a member that kubegraft did not remove");
     }
     EtcdState state = etcd.state();
     if (state.members().isEmpty() || !state.hasQuorum()) {

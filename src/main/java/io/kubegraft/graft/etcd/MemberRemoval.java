@@ -58,18 +58,11 @@ public final class MemberRemoval implements Work {
 
   @Override
   public String act(Progress progress) {
-    long end = System.nanoTime() + patience.toNanos();
-    Optional<String> inTheWay = Optional.of("it was not tried");
-    while (inTheWay.isPresent()) {
-      inTheWay = tried(progress);
-      if (inTheWay.isPresent()) {
-        if (System.nanoTime() > end) {
-          throw failure(inTheWay.get());
-        }
-        Waiting.pause(
-            PAUSE, "interrupted while " + action.called() + " was removed from etcd", Next.apply());
-      }
-    }
+    new Waiting(patience, PAUSE, progress)
+        .stillMissing(() -> tried(progress), Next.apply())
+        .ifPresent(why -> {
+          throw failure(why);
+        });
     progress.at("waiting until all members agree");
     await(progress);
     return action.called() + " is no member any more: " + EtcdShape.of(etcd.state()).inWords();

@@ -89,7 +89,7 @@ record MemberRestart(EtcdApi etcd, String id, String name, Consumer<Progress> se
   /// @return why it has not come up with that version
   Optional<String> absent(String version, MemberProgram program, Progress progress) {
     return new Waiting(TO_START, PAUSE, progress)
-        .inVain(
+        .timeout(
             () -> missing(version).filter(_ -> program.hopeless().isEmpty()),
             program.look().thenApply())
         .or(() -> program.hopeless().filter(_ -> missing(version).isPresent()));

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.EtcdKind;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// The etcd of a host, by the host's own tools and certificates: while there is no API, and perhaps
@@ -21,10 +21,6 @@ final class OwnEtcd {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /// What etcd's tools and etcd itself need to know there.
-  private static final String PRELUDE =
-      "set -eu\n" + EtcdKind.functions() + "etcd_tools\netcd_client\n";
-
   private final Host host;
 
   OwnEtcd(Host host) {
@@ -35,17 +31,12 @@ final class OwnEtcd {
     return host;
   }
 
-  /// @param title what the script does, in a few words
-  Output run(String title, String script, Duration limit) {
-    return host.run("# " + title + "\n" + PRELUDE + script, limit);
-  }
-
-  String must(String title, String script, Duration limit) {
-    Output output = run(title, script, limit);
+  String must(Script script, Duration limit) {
+    Output output = host.run(script, limit);
     if (!output.ok()) {
       throw new StepException(
           Code.RECOVERY,
-          host.name() + ": the step to " + title + " failed: " + output.tail(),
+          host.name() + ": the step to " + output.script() + " failed: " + output.tail(),
           Next.on(
                   host.name(),
                   output.exit() == NO_SPACE || output.tail().contains("No space left")
@@ -70,18 +61,7 @@ final class OwnEtcd {
 
   Standing standing() {
     String told =
-        run(
-                "ask the etcd member",
-                """
-                etcd_runs || exit 0
-                said=$(timeout -k 2 6 "$etcdctl" --command-timeout=4s endpoint status -w json 2>/dev/null) || exit 0
-                echo "$said"
-                # Without a leader nobody confirms the list, and asking for it takes as long as it may.
-                case $said in *'"leader":'*) ;; *) exit 0 ;; esac
-                timeout -k 2 6 "$etcdctl" --command-timeout=4s member list -w json 2>/dev/null || :
-                """,
-                LIMIT)
-            .stdout();
+        host.run(Script.of("ask the etcd member", "graft/etcd/standing.sh"), LIMIT).stdout();
     String[] lines = told.split("\n");
     JsonNode status = json(lines[0]).path(0).path("Status");
     JsonNode members = lines.length > 1 ? json(lines[1]).path("members") : JSON.missingNode();

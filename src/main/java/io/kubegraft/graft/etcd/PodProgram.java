@@ -1,15 +1,15 @@
 package io.kubegraft.graft.etcd;
 
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.NeededImages;
+import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companion;
-import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// The image of the etcd that kubeadm runs. Nothing else of its manifest changes.
 final class PodProgram implements MemberProgram {
@@ -30,13 +29,10 @@ final class PodProgram implements MemberProgram {
   /// The first may find a port or the database still held by the old one.
   private static final int STARTS = 3;
 
-  /// Not in the folder of manifests: a kubelet takes what lies there for a pod.
-  private static final String NEXT = "/etc/kubernetes/kubegraft-etcd.next";
-
   private static final String OLD = "/var/lib/kubegraft/replaced/etcd.yaml";
-  private static final String SCRIPT = "/var/lib/kubegraft/etcd-restart.sh";
 
   private final Host host;
+  private final StaticPod pod;
   private final String image;
 
   /// Names of its log files: those before the last restart, and those seen since.
@@ -47,13 +43,8 @@ final class PodProgram implements MemberProgram {
   /// @param image the new one
   PodProgram(Host host, String image) {
     this.host = host;
+    this.pod = new StaticPod(host, "etcd");
     this.image = image;
-  }
-
-  private String read(String path) {
-    return host.read(path)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElseThrow(() -> failure(path + " is not there"));
   }
 
   private StepException failure(String what) {
@@ -66,7 +57,7 @@ final class PodProgram implements MemberProgram {
 
   @Override
   public void prepare() {
-    if (IMAGE.matcher(read(EtcdEnv.POD)).results().count() != 1) {
+    if (IMAGE.matcher(pod.manifest(Code.UPGRADE_ETCD).text()).results().count() != 1) {
       throw failure(EtcdEnv.POD + " does not name exactly one image");
     }
     NeededImages.demand(host, List.of(image));
@@ -74,11 +65,10 @@ final class PodProgram implements MemberProgram {
 
   @Override
   public Optional<String> change() {
-    String old = read(EtcdEnv.POD);
+    String old = pod.manifest(Code.UPGRADE_ETCD).text();
     String changed = IMAGE.matcher(old).replaceFirst("$1" + Matcher.quoteReplacement(image));
     if (!changed.equals(old)) {
-      host.must("mkdir -p /var/lib/kubegraft/replaced", LIMIT);
-      write(OLD, old);
+      host.write(OLD, old.getBytes(StandardCharsets.UTF_8), host.modeOf(EtcdEnv.POD));
     }
     restart(changed);
     return Optional.empty();
@@ -86,38 +76,21 @@ final class PodProgram implements MemberProgram {
 
   @Override
   public Optional<String> hopeless() {
-    started.addAll(logs());
+    started.addAll(pod.logFiles());
     started.removeAll(earlier);
     return started.size() < STARTS ? Optional.empty() : Optional.of("it ends after each start");
   }
 
-  /// A kubelet begins a file for each start.
-  private Set<String> logs() {
-    return host.run("# list the logs of etcd\n" + OwnProcesses.functions() + "pod_logs etcd", LIMIT)
-        .stdout()
-        .lines()
-        .collect(Collectors.toSet());
-  }
-
   @Override
   public void takeBack() {
-    restart(read(OLD));
+    restart(new ManagedFile(host, OLD, Code.UPGRADE_ETCD).text());
   }
 
-  private void write(String path, String text) {
-    FileMode mode = host.modeOf(EtcdEnv.POD);
-    host.write(path, text.getBytes(StandardCharsets.UTF_8), mode);
-  }
-
+  /// The API server beside it asks no other member.
   private void restart(String manifest) {
-    earlier = logs();
+    earlier = Set.copyOf(pod.logFiles());
     started.clear();
-    write(NEXT, manifest);
-    write(SCRIPT, OwnProcesses.functions() + Script.beside(PodProgram.class, "pod-restart.sh"));
-    host.must(
-        "systemd-run --quiet --wait --collect --unit kubegraft-etcd /bin/sh %s %s"
-            .formatted(SCRIPT, NEXT),
-        LIMIT);
+    pod.changeWithClientDown(manifest, new StaticPod(host, StaticPod.API_SERVER));
   }
 
   /// kubeadm has never turned that API on, so what its log has is somebody's own doing.
@@ -131,16 +104,7 @@ final class PodProgram implements MemberProgram {
 
   @Override
   public String log() {
-    return host.must(
-        // A flag that it does not know stands first, above a long help.
-        """
-        # read the log of etcd
-        %s
-        log=$(pod_logs etcd | while read -r f; do [ ! -s "$f" ] || echo "$f"; done | head -n 1)
-        { grep -m 2 -E '"level":"(fatal|panic)"|flag provided' "$log"; tail -n 5 "$log"; } | uniq
-        """
-            .formatted(OwnProcesses.functions()),
-        LIMIT);
+    return host.must(Script.of("read the log of etcd", "graft/etcd/pod-log.sh"), LIMIT);
   }
 
   @Override

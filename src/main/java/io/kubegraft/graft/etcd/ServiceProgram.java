@@ -1,12 +1,10 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.graft.step.ReplacedPrograms;
 import io.kubegraft.graft.step.UnitLog;
-import io.kubegraft.observe.host.EtcdKind;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,34 +32,21 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
       systemctl restart etcd.service
       """;
 
-  private String script(String title, String body) {
-    return "# "
-        + title
-        + "\nset -eu\n"
-        + EtcdKind.functions()
-        + ReplacedPrograms.functions()
-        + "archive=%s\nprogram=$(etcd_program)\nbin=${program%%/*}\n"
-            .formatted(Shell.quote(archive))
-        + body;
+  private Script script(String title, String function) {
+    return Script.of(title, "graft/etcd/service-programs.sh")
+        .with("archive", archive)
+        .then(function);
   }
 
   @Override
   public void prepare() {
-    host.must(script("try the new etcd", "\"$(unpack \"$archive\")/etcd\" --version\n"), LIMIT);
+    host.must(script("try the new etcd", "try_new"), LIMIT);
   }
 
   @Override
   public Optional<String> change() {
     settle();
-    host.must(
-        script(
-            "replace etcd's programs",
-            """
-            for name in etcdctl etcdutl etcd; do
-              replace "$(echo "${archive%.tar.gz}"/*)/$name" "$bin/$name"
-            done
-            """),
-        LIMIT);
+    host.must(script("replace etcd's programs", "new_programs"), LIMIT);
     Output restarted = host.run(RESTART, LIMIT);
     return restarted.ok() ? Optional.empty() : Optional.of("etcd.service did not start");
   }
@@ -74,28 +59,16 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
 
   @Override
   public void takeBack() {
-    host.must(
-        script(
-            "put etcd's old programs back",
-            "for name in etcdctl etcdutl etcd; do restore \"$bin/$name\"; done\n" + RESTART),
-        LIMIT);
+    host.must(script("put etcd's old programs back", "old_programs").then(RESTART), LIMIT);
   }
 
   /// A snapshot after every entry ends the part of the log that is read at a start.
   @Override
   public void shortenLog() {
     host.must(
-        """
-        # restart etcd with a snapshot after every entry
-        set -eu
-        once=%s
-        mkdir -p "${once%%/*}"
-        echo ETCD_SNAPSHOT_COUNT=1 >"$once.env"
-        printf '[Service]\\nEnvironmentFile=%%s\\n' "$once.env" >"$once.conf"
-        systemctl daemon-reload
-        """
-                .formatted(ONCE)
-            + RESTART,
+        Script.of("restart etcd with a snapshot after every entry", "graft/etcd/snapshot-often.sh")
+            .with("once", ONCE)
+            .then(RESTART),
         LIMIT);
   }
 
@@ -109,8 +82,7 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
 
   @Override
   public String log() {
-    List<String> lines =
-        host.run(UnitLog.ofLastStart(EtcdUnit.NAME, 300), LIMIT).stdout().lines().toList();
+    List<String> lines = UnitLog.of(host, EtcdUnit.NAME, 300).lines().toList();
     // After a panic the last lines are a stack, and the reason stands far above.
     return Stream.concat(
             lines.stream().filter(REASON.asPredicate()).limit(2),

@@ -1,10 +1,9 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.DiskRoom;
 import io.kubegraft.plan.step.RecoveryAction.RestoreSnapshot;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// Makes a cluster of one from a snapshot, with the tool of the etcd that is there: etcdutl, or the
@@ -16,37 +15,6 @@ import java.time.Duration;
 /// doesn't wait for what has been already.
 public final class SnapshotRestore implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(30);
-
-  private static final String RESTORE =
-      """
-      etcd_copy
-      tool=${etcdutl:-$etcdctl}
-      new=$d/.kubegraft-restored
-      [ -d "$d" ] || install -d -m 700 "$d"
-      owner=$(stat -c %u:%g "$d")
-      rm -rf "$new"
-      room_for "$(room_needed $(($(stat -L -c %s "$snapshot") / 1024 + 1)))" "$d" "what the snapshot holds in $d"
-      trap 'rm -rf "$new"' EXIT
-      trap 'exit 143' TERM HUP INT
-      jump=
-      case $("$tool" snapshot restore --help 2>&1) in
-        *--bump-revision*) jump='--bump-revision 1000000000 --mark-compacted' ;;
-      esac
-      env -u ETCDCTL_ENDPOINTS "$tool" snapshot restore "$snapshot" --name "$name" \\
-        --initial-cluster "$name=$peerurl" --initial-advertise-peer-urls "$peerurl" \\
-        --initial-cluster-token "recovered-$(date -u +%s)" --data-dir "$new" $jump >&2
-      [ -d "$new/member/wal" ]
-      etcd_stop
-      """;
-
-  private static final String SWAP =
-      """
-      mv "$new/member" "$d/member"
-      rm -rf "$new"
-      chown -R "$owner" "$d/member"
-      sync
-      echo "${aside:+; the old data are in $aside}"
-      """;
 
   private final OwnEtcd etcd;
   private final RestoreSnapshot action;
@@ -61,17 +29,11 @@ public final class SnapshotRestore implements Work {
     progress.at("restoring the snapshot");
     String aside =
         etcd.must(
-                "restore the snapshot of etcd",
-                "d=%s\nsnapshot=%s\nname=%s\npeerurl=%s\n"
-                        .formatted(
-                            Shell.quote(action.folder()),
-                            Shell.quote(action.snapshot()),
-                            Shell.quote(action.name()),
-                            Shell.quote(action.peerUrl()))
-                    + DiskRoom.functions()
-                    + RESTORE
-                    + StandingAside.MOVE
-                    + SWAP,
+                Script.of("restore the snapshot of etcd", "graft/etcd/restore.sh")
+                    .with("d", action.folder())
+                    .with("snapshot", action.snapshot())
+                    .with("name", action.name())
+                    .with("peerurl", action.peerUrl()),
                 LIMIT)
             .strip();
     LoneMember.start(etcd, action.folder(), action.name(), action.peerUrl(), progress);

@@ -15,7 +15,6 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
-import io.kubegraft.view.run.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

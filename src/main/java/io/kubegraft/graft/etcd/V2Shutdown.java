@@ -1,6 +1,7 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.call.EtcdCallException;
@@ -60,11 +61,10 @@ public final class V2Shutdown implements Work {
     String version = member().version();
     restart.prepare(_ -> Optional.empty(), progress);
     progress.at("restarting " + restart.name());
-    host.must(
-        "# restart etcd without version 2 of its API\nset -e\nsed -i '/^ETCD_ENABLE_V2=/d' %s\n"
-                .formatted(EtcdEnv.PATH)
-            + ServiceProgram.RESTART,
-        LIMIT);
+    ManagedFile env = new ManagedFile(host, EtcdEnv.PATH, Code.UPGRADE_ETCD);
+    env.change(
+        env.text().replaceAll("(?m)^ETCD_ENABLE_V2=.*\\n?", ""),
+        () -> host.must(ServiceProgram.RESTART, LIMIT));
     restart.await(version, look(), progress);
     restart.servers().accept(progress);
     return "off";

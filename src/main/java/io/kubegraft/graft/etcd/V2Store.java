@@ -1,13 +1,13 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.EtcdKind;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companion;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// What version 2 of etcd's API has left in a member's data, as the member's own etcdutl finds it.
@@ -36,14 +36,7 @@ sealed interface V2Store {
   static V2Store of(Host host) {
     Output said =
         host.run(
-            "# look for data of version 2 of etcd's API\n"
-                + EtcdKind.functions()
-                + """
-                setting() { etcd_settings | sed -n "s/^$1=//p" | tail -n 1 | tr -d "\\"'"; }
-                log=$(setting ETCD_WAL_DIR)
-                "$(dirname "$(etcd_program)")/etcdutl" check v2store \\
-                  --data-dir "$(setting ETCD_DATA_DIR)" ${log:+--wal-dir "$log"} 2>&1
-                """,
+            Script.of("look for data of version 2 of etcd's API", "graft/etcd/v2-store.sh"),
             Duration.ofMinutes(5));
     String last = said.stdout().strip().lines().reduce((_, line) -> line).orElse("");
     if (said.ok() && last.startsWith("No custom content")) {

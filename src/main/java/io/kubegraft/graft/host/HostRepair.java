@@ -6,7 +6,6 @@ import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.HostProbe;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.problem.Code;
@@ -14,6 +13,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,6 @@ public final class HostRepair {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration INSTALL_LIMIT = Duration.ofMinutes(10);
   private static final int INSTALLING = 0;
-  private static final String SCRIPT = Script.beside(HostRepair.class, "mend.sh");
 
   private final ProxyVariables proxy;
 
@@ -129,7 +128,8 @@ public final class HostRepair {
   /// Returns what the script itself says went wrong, by the mend's place.
   private Map<Integer, String> act(Host host, List<Mend> mends, Work.Progress progress) {
     StringBuilder script =
-        new StringBuilder("# fix the host\n").append(SCRIPT).append("mends() {\n");
+        new StringBuilder(Script.of("fix the host", "graft/host/mend.sh").text())
+            .append("mends() {\n");
     for (int i = 0; i < mends.size(); i++) {
       for (String attempt : attempts(mends.get(i))) {
         script.append("  attempt ").append(i).append(' ').append(attempt).append('\n');

@@ -1,8 +1,8 @@
 package io.kubegraft.graft.image;
 
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -51,16 +51,9 @@ final class ImagePull {
     }
   }
 
-  private String script(String image) {
-    return """
-    # pull an image
-    PATH=/usr/local/bin:/opt/bin:$PATH
-    if command -v crictl >/dev/null 2>&1; then exec crictl pull %1$s; fi
-    set -- --platform %2$s
-    [ ! -d /etc/containerd/certs.d ] || set -- "$@" --hosts-dir /etc/containerd/certs.d
-    # crictl has containerd pull, with the proxy of its unit; ctr pulls by itself.
-    with_login ctr -n k8s.io images pull "$@" %1$s
-    """
-        .formatted(Shell.quote(image), Shell.quote(platform));
+  private Script script(String image) {
+    return Script.of("pull an image", "graft/image/pull.sh")
+        .with("image", image)
+        .with("platform", platform);
   }
 }

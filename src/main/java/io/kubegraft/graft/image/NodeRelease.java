@@ -1,8 +1,5 @@
 package io.kubegraft.graft.image;
 
-import io.kubegraft.observe.host.EtcdKind;
-import io.kubegraft.observe.host.RuntimeKind;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.CompanionFile;
@@ -12,6 +9,7 @@ import io.kubegraft.release.Sha256;
 import io.kubegraft.release.Version;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,10 +38,7 @@ public final class NodeRelease {
   public static NodeRelease on(Host host) {
     NodeRelease node = new NodeRelease(host);
     host.must(
-            "# look for the programs of a release\n"
-                + RuntimeKind.functions()
-                + EtcdKind.functions()
-                + Script.beside(NodeRelease.class, "node-programs.sh"),
+            Script.of("look for the programs of a release", "graft/image/node-programs.sh"),
             TO_LOOK)
         .lines()
         .map(line -> line.split(" ", 3))

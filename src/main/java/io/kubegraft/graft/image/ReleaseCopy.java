@@ -46,9 +46,9 @@ public final class ReleaseCopy implements Work {
             + " -cf - "
             + Shell.words(missing.stream().map(ReleasedFile::name).toList()),
         host,
-        "# receive the programs of the release\n"
-            + StagedPrograms.folder(action.version())
-            + SteadyWrites.during("tar -C " + folder + " -xpf - && cat >/dev/null"),
+        StagedPrograms.receiving("receive the programs of the release", action.version())
+            .then(SteadyWrites.during("tar -C \"$folder\" -xpf - && cat >/dev/null"))
+            .text(),
         passed -> progress.at("programs", Math.min(passed, total), total));
     return Sizes.inWords(total);
   }

@@ -12,7 +12,7 @@ import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Sha256;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
-import io.kubegraft.view.run.Progress;
+import io.kubegraft.remote.Script;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,13 +87,13 @@ public final class ReleaseSending implements Work {
   }
 
   private String storing(String name) {
-    return """
-    # receive a program of the release
-    """
-        + StagedPrograms.folder(action.version())
-        + "cd \"$folder\" || exit\n"
-        + SteadyWrites.during(
-            "cat >.%1$s.part && chmod 0755 .%1$s.part && mv -f .%1$s.part %1$s".formatted(name));
+    return StagedPrograms.receiving("receive a program of the release", action.version())
+        .with("name", name)
+        .then("cd \"$folder\" || exit")
+        .then(
+            SteadyWrites.during(
+                "cat >\".$name.part\" && chmod 0755 \".$name.part\" && mv -f \".$name.part\" \"$name\""))
+        .text();
   }
 
   private void send(
@@ -130,23 +130,15 @@ public final class ReleaseSending implements Work {
     int tag = wanted.lastIndexOf(':');
     String component = wanted.substring(wanted.lastIndexOf('/') + 1, tag);
     host.must(
-        """
-        # give the image the name that the cluster knows
-        PATH=/usr/local/bin:/opt/bin:$PATH
-        all=$(ctr -n k8s.io images ls -q)
-        ! echo "$all" | grep -qxF %1$s || exit 0
-        found=$(echo "$all" | grep -E %2$s | head -n 1)
-        [ -n "$found" ] || { echo 'the archive has no image of that version' >&2; exit 1; }
-        ctr -n k8s.io images tag "$found" %1$s
-        """
-            .formatted(
-                Shell.quote(wanted),
-                Shell.quote(
-                    "/"
-                        + component
-                        + "(-[a-z0-9]+)?:"
-                        + wanted.substring(tag + 1).replace(".", "\\.")
-                        + "$")),
+        Script.of("give the image the name that the cluster knows", "graft/image/name.sh")
+            .with("wanted", wanted)
+            .with(
+                "pattern",
+                "/"
+                    + component
+                    + "(-[a-z0-9]+)?:"
+                    + wanted.substring(tag + 1).replace(".", "\\.")
+                    + "$"),
         TO_NAME);
   }
 

@@ -5,11 +5,11 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The programs of a release that lie on a host, beside those that run.
 record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
@@ -21,15 +21,9 @@ record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
 
   /// Script lines that make its folder, and remove those of versions that are in use by now, or
   /// never will be. Its path is in `$folder` then.
-  static String folder(String version) {
-    return """
-    folder=%s
-    for old in "${folder%%/*}"/v*; do
-      [ "$old" = "$folder" ] || [ ! -d "$old" ] || rm -rf "$old"
-    done
-    mkdir -p "$folder" || exit
-    """
-        .formatted(Shell.quote(UpgradeAction.folder(version)));
+  static Script receiving(String title, String version) {
+    return Script.of(title, "graft/image/release-folder.sh")
+        .with("folder", UpgradeAction.folder(version));
   }
 
   /// Those that are not there, or not as they were released.
@@ -39,20 +33,12 @@ record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
     }
     List<String> names =
         host.must(
-                """
-                # look for the programs of the release
-                cd %s 2>/dev/null || cd /
-                while read -r sum name; do
-                  [ "$(sha256sum <"$name" 2>/dev/null)" = "$sum  -" ] || echo "$name"
-                done <<'FILES'
-                %s
-                FILES
-                """
-                    .formatted(
-                        Shell.quote(UpgradeAction.folder(version)),
+                Script.of("look for the programs of the release", "graft/image/release-missing.sh")
+                    .with("folder", UpgradeAction.folder(version))
+                    .arguments(
                         files.stream()
-                            .map(file -> file.sha256() + " " + file.name())
-                            .collect(Collectors.joining("\n"))),
+                            .flatMap(file -> Stream.of(file.sha256(), file.name()))
+                            .toList()),
                 LIMIT)
             .lines()
             .toList();

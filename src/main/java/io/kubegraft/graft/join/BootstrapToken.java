@@ -1,6 +1,7 @@
 package io.kubegraft.graft.join;
 
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.time.TimeLimits;
 import java.security.SecureRandom;
 import java.time.Duration;
 
@@ -25,7 +26,8 @@ public final class BootstrapToken implements AutoCloseable {
   public static BootstrapToken create(KubeApi api, String nodeName) {
     BootstrapToken token = new BootstrapToken(api, random(6), random(16));
     api.tokens().deleteThoseOf(description(nodeName));
-    api.tokens().create(token.id, token.secret, LIFETIME, description(nodeName));
+    api.tokens()
+        .create(token.id, token.secret, TimeLimits.stretched(LIFETIME), description(nodeName));
     return token;
   }
 

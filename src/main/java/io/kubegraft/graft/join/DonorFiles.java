@@ -3,6 +3,7 @@ package io.kubegraft.graft.join;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.remote.Host;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,9 @@ public final class DonorFiles {
     private long when;
 
     synchronized NodeModel at(Host donor, List<String> extras) {
-      if (found.isEmpty() || System.nanoTime() - when > FRESH.toNanos()) {
+      if (found.isEmpty() || Clock.SYSTEM.nanos() - when > FRESH.toNanos()) {
         found = Optional.of(ModelProbe.read(donor, donor.name(), extras).withExtras(extras));
-        when = System.nanoTime();
+        when = Clock.SYSTEM.nanos();
       }
       return found.orElseThrow();
     }

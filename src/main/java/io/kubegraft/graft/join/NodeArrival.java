@@ -20,7 +20,6 @@ import java.util.Optional;
 public final class NodeArrival {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
 
   private final KubeApi api;
   private final Host newcomer;
@@ -86,11 +85,6 @@ public final class NodeArrival {
   }
 
   private String log() {
-    return newcomer
-        .run(
-            "echo '%s'\n%s".formatted(KubeadmOutput.LOGS, UnitLog.ofLastStart("kubelet", 12)),
-            LOG_LIMIT)
-        .stdout()
-        .strip();
+    return KubeadmOutput.LOGS + "\n" + UnitLog.of(newcomer, "kubelet", 12);
   }
 }

@@ -1,9 +1,9 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.copy.TrustedCas;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 /// the change or take it back.
 final class Brought {
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final String FUNCTIONS = "set -eu\n" + Script.beside(Brought.class, "brought.sh");
+
+  private static String script(String title) {
+    return Script.of(title).then("set -eu").file("graft/node/brought.sh").text();
+  }
 
   /// How a service that runs reads the files of a folder again. NetworkManager is not restarted:
   /// that could take the connection down.
@@ -70,11 +73,7 @@ final class Brought {
 
   private void record(String entries) {
     host.must(
-        "# record what the host has now\n"
-            + FUNCTIONS
-            + "open_record\n"
-            + entries
-            + "close_record\n",
+        script("record what the host has now") + "open_record\n" + entries + "close_record\n",
         LIMIT);
   }
 
@@ -85,8 +84,7 @@ final class Brought {
 
   private List<String> changed() {
     return host.must(
-            "# read which files were changed\n"
-                + FUNCTIONS
+            script("read which files were changed")
                 + "[ ! -f \"$record/changed\" ] || sort -u \"$record/changed\"\n",
             LIMIT)
         .lines()
@@ -102,8 +100,7 @@ final class Brought {
     List<String> changed = changed();
     if (!changed.isEmpty()) {
       host.must(
-          "# load the changed files\n"
-              + FUNCTIONS
+          script("load the changed files")
               + first.apply(changed)
               + reloads(changed)
               + "rm \"$record/changed\"\n",
@@ -126,8 +123,7 @@ final class Brought {
   /// is clean: it tells a second try which files are the host's own.
   void takeAway() {
     host.must(
-        "# remove the site's files\n"
-            + FUNCTIONS
+        script("remove the site's files")
             + "open_record\nrestore_files\nrestore_hosts\ndrop_kubesprays\n",
         LIMIT);
     reload(TrustedCas::rebuild);

@@ -14,7 +14,6 @@ import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.RemovalAction.Drain;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.view.run.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -102,7 +101,7 @@ public final class DrainNode implements Work {
           Next.apply());
     }
     try {
-      new Waiting(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
+      Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
           .until(this::missing, Code.DRAIN, next());
     } catch (StepException e) {
       Next looks = Next.all(held.values().stream().map(RefusedEviction::look));

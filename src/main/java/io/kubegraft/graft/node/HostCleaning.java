@@ -5,7 +5,6 @@ import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.HostProbe;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.node.CleaningCheck;
 import io.kubegraft.plan.step.RemovalAction.CleanHost;
 import io.kubegraft.problem.Code;
@@ -13,6 +12,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +28,6 @@ import java.util.Optional;
 public final class HostCleaning implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final String RESOLV_CONF = "/etc/resolv.conf";
-  private static final String ROOT = Script.beside(HostCleaning.class, "kubelet-root.sh");
-  private static final String KEYS = Script.beside(HostCleaning.class, "keys.sh");
-  private static final String CLEAN = Script.beside(HostCleaning.class, "clean.sh");
 
   private final Host host;
   private final CleanHost action;
@@ -75,7 +72,8 @@ public final class HostCleaning implements Work {
     WrittenSettings.takeBack(host);
     resolver();
     progress.at("removing volumes, network rules and files");
-    String left = host.must("# remove what Kubernetes left\n" + ROOT + CLEAN, LIMIT).strip();
+    String left =
+        host.must(Script.of("remove what Kubernetes left", "graft/node/clean.sh"), LIMIT).strip();
     return "removed; the container runtime, its images and the programs stay"
         + withoutPlugin.map(why -> "; removed without the plugin, because " + why).orElse("")
         + (left.isEmpty() ? "" : "; " + left.replace("\n", "; "));
@@ -115,7 +113,7 @@ public final class HostCleaning implements Work {
   }
 
   private void deleteKeys() {
-    host.must("# delete the cluster's keys\n" + ROOT + KEYS, LIMIT);
+    host.must(Script.of("delete the cluster's keys", "graft/node/keys.sh"), LIMIT);
     // Registries' keys are among the site's files.
     new Brought(host).takeAway();
   }
@@ -135,8 +133,7 @@ public final class HostCleaning implements Work {
             .lines()
             .map(line -> line.replace("\"", "").strip())
             .toList();
-    host.read(RESOLV_CONF)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+    host.readText(RESOLV_CONF)
         .ifPresent(text ->
             ResolvConf.without(servers, text)
                 .ifPresent(rest ->

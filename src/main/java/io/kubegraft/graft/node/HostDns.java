@@ -97,6 +97,6 @@ final class HostDns {
   }
 
   static Optional<String> text(Host host, String path) {
-    return host.read(path).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    return host.readText(path);
   }
 }

@@ -3,7 +3,6 @@ package io.kubegraft.graft.node;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.graft.copy.Rewrite;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +39,7 @@ final class HostsFile {
   }
 
   static String read(Host host) {
-    return host.read(PATH)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElse("127.0.0.1 localhost\n");
+    return host.readText(PATH).orElse("127.0.0.1 localhost\n");
   }
 
   /// The names of the line mean its address and no other.

@@ -8,10 +8,8 @@ import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.join.Registration;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.Action.Join;
 import io.kubegraft.problem.Code;
@@ -19,6 +17,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -101,31 +100,11 @@ public final class JoinNode implements Work {
   private void join(BootstrapToken token) {
     Output output =
         newcomer.run(
-            """
-            # kubeadm join
-            PATH=/usr/local/bin:/opt/bin:$PATH
-            systemctl stop kubelet.service 2>/dev/null
-            rm -f /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf \
-              /var/lib/kubelet/pki/kubelet-client-*
-            ca=$(sed -n 's/^caCertPath: *//p' %1$s)
-            rm -f "${ca:-/etc/kubernetes/pki/ca.crt}"
-            systemctl enable kubelet.service 2>/dev/null
-            began=$(date +%%s)
-            %5$s
-            timeout 330 "$(kubeadm_program)" join --config %1$s --ignore-preflight-errors=%2$s 2>&1
-            code=$?
-            if [ $code -ne 0 ]; then
-              echo '%3$s'
-              %4$s
-            fi
-            exit $code
-            """
-                .formatted(
-                    JoinFile.PATH,
-                    String.join(",", action.ignored()),
-                    KubeadmOutput.LOGS,
-                    UnitLog.since("began", "kubelet", 12),
-                    RuntimeKind.functions()),
+            Script.of("kubeadm join", "graft/node/join.sh")
+                .with("config", JoinFile.PATH)
+                .with("ignored", String.join(",", action.ignored()))
+                .with("heading", KubeadmOutput.LOGS)
+                .with("seconds", Duration.ofSeconds(330)),
             JOIN_LIMIT);
     String said = token.maskedIn(output.stdout());
     LOG.log(System.Logger.Level.INFO, "{0}: kubeadm join\n{1}", newcomer.name(), said);

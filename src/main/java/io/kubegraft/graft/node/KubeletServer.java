@@ -3,17 +3,16 @@ package io.kubegraft.graft.node;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.graft.join.Registration;
 import io.kubegraft.graft.step.KubeconfigFile;
+import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.LiveCluster;
-import io.kubegraft.observe.call.Kubeconfig;
 import io.kubegraft.plan.node.KubeletEnv;
 import io.kubegraft.plan.step.Action.FollowSiblings;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -41,9 +40,7 @@ public final class KubeletServer implements Work {
   @Override
   public boolean check() {
     KubeletEnv env = env();
-    return read(CONF).equals(pointed(read(CONF)))
-        && env.text().equals(settled(env))
-        && !new KubeconfigFile(newcomer, CONF).isRestartDue();
+    return conf().pointsTo(action.server()) && env.text().equals(settled(env));
   }
 
   @Override
@@ -53,9 +50,8 @@ public final class KubeletServer implements Work {
     progress.at("waiting for a pod network in /etc/cni/net.d");
     awaitPodNetwork();
     KubeletEnv env = env();
-    newcomer.write(env.path(), bytes(settled(env)), newcomer.modeOf(env.path()));
-    progress.at("restarting the kubelet");
-    new KubeconfigFile(newcomer, CONF).replace(pointed(read(CONF)));
+    file(env.path()).replace(settled(env));
+    conf().pointTo(action.server(), progress);
     return "kubelet uses " + action.server();
   }
 
@@ -113,31 +109,20 @@ public final class KubeletServer implements Work {
             Next.on(newcomer.name(), "journalctl -u kubelet -n 30"));
   }
 
-  private String pointed(String conf) {
-    return Kubeconfig.pointedTo(conf, action.server())
-        .orElseThrow(() ->
-            new StepException(
-                Code.JOIN, newcomer.name() + ": " + CONF + " names no server", Next.apply()));
+  private KubeconfigFile conf() {
+    return new KubeconfigFile(newcomer, CONF, Code.JOIN);
   }
 
   private KubeletEnv env() {
     String unit = newcomer.must("systemctl cat kubelet.service", LIMIT);
-    return new KubeletEnv(read(new KubeletEnv("", unit).path()), unit);
+    return new KubeletEnv(file(new KubeletEnv("", unit).path()).text(), unit);
   }
 
   private String settled(KubeletEnv env) {
     return registration.settledInto(env, newcomer.name());
   }
 
-  private String read(String path) {
-    return newcomer
-        .read(path)
-        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-        .orElseThrow(() ->
-            new StepException(Code.JOIN, newcomer.name() + ": there is no " + path, Next.apply()));
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
+  private ManagedFile file(String path) {
+    return new ManagedFile(newcomer, path, Code.JOIN);
   }
 }

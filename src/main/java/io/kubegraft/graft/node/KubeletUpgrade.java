@@ -1,21 +1,19 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
-import io.kubegraft.graft.step.ReplacedPrograms;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.observe.host.RuntimeKind;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.Kubelet;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,7 +28,7 @@ public final class KubeletUpgrade implements Work {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_CHANGE = Duration.ofMinutes(2);
-  private static final Duration TO_READ = Duration.ofSeconds(30);
+
 
   /// systemd refuses to start a unit that has just failed too often, also with another program.
   private static final String RESTART =
@@ -104,7 +102,7 @@ public final class KubeletUpgrade implements Work {
     if (failed.isEmpty()) {
       return before + " → " + action.version();
     }
-    String log = Rollback.log(() -> host.must(UnitLog.ofLastStart("kubelet", 10), TO_READ));
+    String log = Rollback.log(() -> UnitLog.of(host, "kubelet", 10));
     progress.at("the new kubelet did not come up; the old one comes back");
     String back =
         Rollback.to(
@@ -119,18 +117,13 @@ public final class KubeletUpgrade implements Work {
   /// @return why the node is not well with that version
   private Optional<String> restarted(String version, Progress progress) {
     return host.run(RESTART, TO_CHANGE).ok()
-        ? new Waiting(limit, PAUSE, progress).inVain(() -> missing(version), next())
+        ? new Waiting(limit, PAUSE, progress).timeout(() -> missing(version), next())
         : Optional.of(host.name() + ": kubelet.service did not start");
   }
 
   private void change(String how) {
     host.must(
-        "# change the kubelet's program\n"
-            + RuntimeKind.functions()
-            + ReplacedPrograms.functions()
-            + Script.beside(KubeletUpgrade.class, "kubelet-programs.sh")
-            + how
-            + "\n",
+        Script.of("change the kubelet's program", "graft/node/kubelet-programs.sh").then(how),
         TO_CHANGE);
   }
 

@@ -24,7 +24,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
-import io.kubegraft.view.run.Progress;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -358,18 +358,8 @@ public final class NodeFiles implements Work {
   }
 
   private void write() {
-    StringBuilder script = new StringBuilder("# write configuration files\nset -eu\n");
-    script.append(
-        """
-        # A dot before the name: a kubelet takes anything else in its manifests folder for a pod.
-        put() {
-          mkdir -p "$(dirname "$1")"
-          t=$(dirname "$1")/.kubegraft.$(basename "$1")
-          (umask 077; base64 -d > "$t")
-          chown "$2" "$t"; chmod "$3" "$t"
-          mv -f "$t" "$1"
-        }
-        """);
+    StringBuilder script =
+        new StringBuilder(Script.of("write configuration files", "graft/node/put-text.sh").text());
     Map<String, ModelFile> models = byPath(need.model());
     need.texts()
         .forEach((path, text) -> {

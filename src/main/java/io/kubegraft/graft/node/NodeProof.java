@@ -19,6 +19,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class NodeProof implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration SETTLED = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(150);
-  private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
+
   private static final long CAUSES_EVERY = Duration.ofSeconds(3).toNanos();
   private static final Lack NO_NODE = new Lack.OfNode("it was not read yet");
 
@@ -48,7 +49,7 @@ public final class NodeProof implements Work {
   private final TrialGate trial;
   private final Duration limit;
   private List<PodTrouble.Cause> causes = List.of();
-  private long causesSeen = System.nanoTime() - CAUSES_EVERY - 1;
+  private long causesSeen = Clock.SYSTEM.nanos() - CAUSES_EVERY - 1;
 
   public NodeProof(KubeApi api, Host newcomer, VerifyNode action, TrialGate trial) {
     this(api, newcomer, action, trial, LIMIT);
@@ -185,13 +186,7 @@ public final class NodeProof implements Work {
       return "";
     }
     try {
-      return "\n"
-          + newcomer
-              .run(
-                  "echo '%s'\n%s".formatted(KubeadmOutput.LOGS, UnitLog.ofLastStart("kubelet", 8)),
-                  LOG_LIMIT)
-              .stdout()
-              .strip();
+      return "\n" + KubeadmOutput.LOGS + "\n" + UnitLog.of(newcomer, "kubelet", 8);
     } catch (RemoteException e) {
       return "\nIts kubelet's log can't be read: " + e.getMessage();
     }
@@ -259,9 +254,9 @@ public final class NodeProof implements Work {
   /// Why pods don't run on a node that isn't Ready. Looked at now and then: it takes lists of all
   /// DaemonSets and of the node's pods, which many newcomers would ask for at once.
   private List<PodTrouble.Cause> causes(Node node, List<String> taints) {
-    if (System.nanoTime() - causesSeen > CAUSES_EVERY) {
+    if (Clock.SYSTEM.nanos() - causesSeen > CAUSES_EVERY) {
       causes = notReady(node, taints).filter(PodTrouble.Cause::isKnown).toList();
-      causesSeen = System.nanoTime();
+      causesSeen = Clock.SYSTEM.nanos();
     }
     return causes;
   }

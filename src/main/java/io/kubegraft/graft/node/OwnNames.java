@@ -9,6 +9,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.PlainWords;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,18 +25,6 @@ public final class OwnNames implements Work {
 
   private static final Duration HANDSHAKE = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofMillis(300);
-
-  /// A pod on the host's network has a copy of /etc/hosts from when it started, kube-proxy among
-  /// them: it would go on asking one other host. What the pod adds itself stays.
-  private static final String PODS =
-      """
-      # tell pods on the host's network
-      for f in /var/lib/kubelet/pods/*/etc-hosts; do
-        head -n 1 "$f" 2>/dev/null | grep -q 'managed hosts file (host network)' || continue
-        text=$(head -n 1 "$f"; cat /etc/hosts; sed -n '/^# Entries added by HostAliases/,$p' "$f")
-        printf '%s\\n' "$text" >"$f" || exit 1
-      done
-      """;
 
   private final Host host;
   private final OwnName action;
@@ -71,7 +60,7 @@ public final class OwnNames implements Work {
     new Brought(host).rememberHosts(text(), wanted());
     host.write(
         HostsFile.PATH, wanted().getBytes(StandardCharsets.UTF_8), host.modeOf(HostsFile.PATH));
-    host.must(PODS, LIMIT);
+    host.must(Script.of("tell pods on the host's network", "graft/node/pod-hosts.sh"), LIMIT);
     return String.join(", ", action.names()) + " leads to the host itself";
   }
 

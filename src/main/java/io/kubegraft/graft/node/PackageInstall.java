@@ -10,9 +10,11 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Installs what the donor's package manager installed there, at exactly the same versions. A
@@ -54,15 +56,9 @@ public final class PackageInstall implements Work {
 
   private boolean isInstalled(Map.Entry<String, String> wanted) {
     String script =
-        """
-        # read the installed version
-        if command -v dpkg-query >/dev/null 2>&1; then
-          dpkg-query -W -f '${db:Status-Status} ${Version}' %1$s 2>/dev/null
-        else
-          rpm -q --qf 'installed %%{VERSION}-%%{RELEASE}' %1$s 2>/dev/null
-        fi
-        """
-            .formatted(Shell.quote(wanted.getKey()));
+        Script.of("read the installed version", "graft/node/package-version.sh")
+            .with("name", wanted.getKey())
+            .text();
     String found = newcomer.run(script, LIMIT).stdout().strip();
     return wanted.getValue().isEmpty()
         ? found.startsWith("installed ")
@@ -73,36 +69,11 @@ public final class PackageInstall implements Work {
   public String act(Progress progress) {
     progress.at("installing packages");
     String script =
-        """
-        # install packages
-        exec >&2
-        # What it could have instead is said where it can't have these.
-        packages() {
-          if command -v apt-get >/dev/null 2>&1; then
-            export DEBIAN_FRONTEND=noninteractive
-            # An installation that was cut off goes on first: apt refuses everything else.
-            dpkg --configure -a
-            apt-get update -q && apt-get install -y -q --no-install-recommends --allow-change-held-packages \\
-              --allow-downgrades %1$s && return
-            apt-cache madison %3$s | head -n 8
-          elif command -v dnf >/dev/null 2>&1; then
-            # Kubernetes' repository excludes the kubelet. dnf 4 says "all" for what dnf 5 calls "*".
-            dnf install -y -q --setopt='disable_excludes=all,*' %2$s && return
-            dnf list -q --showduplicates %3$s | tail -n 8
-          elif command -v zypper >/dev/null 2>&1; then
-            zypper --non-interactive install --oldpackage %1$s && return
-            zypper --non-interactive search -s --match-exact %3$s | tail -n 8
-          elif command -v yum >/dev/null 2>&1; then
-            yum install -y -q --disableexcludes=all %2$s && return
-            yum list -q --showduplicates %3$s | tail -n 8
-          else
-            echo "none of apt-get, dnf, zypper and yum is installed"
-          fi
-          return 1
-        }
-        with_proxy packages
-        """
-            .formatted(words("="), words("-"), names());
+        Script.of("install packages", "graft/node/packages-install.sh")
+            .with("deb", words("="))
+            .with("rpm", words("-"))
+            .with("names", String.join(" ", new TreeSet<>(action.packages().keySet())))
+            .text();
     Output output =
         new PackageLock(newcomer)
             .whenFree(progress, () -> proxy.run(newcomer, script, INSTALL_LIMIT));
@@ -165,10 +136,6 @@ public final class PackageInstall implements Work {
         .collect(Collectors.joining(", "));
   }
 
-  private String names() {
-    return Shell.words(action.packages().keySet().stream().sorted().toList());
-  }
-
   private String words(String separator) {
     List<String> words =
         action.packages().entrySet().stream()
@@ -178,7 +145,7 @@ public final class PackageInstall implements Work {
                     : entry.getKey() + separator + entry.getValue())
             .sorted()
             .toList();
-    return Shell.words(words);
+    return String.join(" ", words);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
 import io.kubegraft.observe.api.Warnings.Warning;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ public final class PodTrouble {
   private final Map<String, Optional<Warning>> warnings = new HashMap<>();
   private long asked;
   private Optional<Blocked> blocked = Optional.empty();
-  private long blockedSeen = System.nanoTime() - EVERY - 1;
+  private long blockedSeen = Clock.SYSTEM.nanos() - EVERY - 1;
 
   public PodTrouble(KubeApi api) {
     this.api = api;
@@ -111,14 +112,14 @@ public final class PodTrouble {
   /// What the cluster says of why pods don't come to a node, for whoever waits for something that
   /// they bring. Looked at now and then.
   public Optional<Blocked> blocking(String nodeName) {
-    if (System.nanoTime() - blockedSeen > EVERY) {
+    if (Clock.SYSTEM.nanos() - blockedSeen > EVERY) {
       try {
         blocked = api.nodes().named(nodeName).flatMap(this::blocked);
       } catch (KubernetesClientException e) {
         // What is waited for is told all the same.
         blocked = Optional.empty();
       }
-      blockedSeen = System.nanoTime();
+      blockedSeen = Clock.SYSTEM.nanos();
     }
     return blocked;
   }
@@ -166,9 +167,9 @@ public final class PodTrouble {
   }
 
   private Optional<Warning> warning(String daemonSet, String kind, String name, Instant since) {
-    if (System.nanoTime() - asked > EVERY) {
+    if (Clock.SYSTEM.nanos() - asked > EVERY) {
       warnings.clear();
-      asked = System.nanoTime();
+      asked = Clock.SYSTEM.nanos();
     }
     return warnings.computeIfAbsent(kind + "/" + name, _ -> ask(daemonSet, kind, name, since));
   }

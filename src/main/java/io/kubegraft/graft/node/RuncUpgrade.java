@@ -1,14 +1,13 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.graft.step.ReplacedPrograms;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.RuntimeKind;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// Puts a new runc in the place of the old one, once it has run there. No process of it lasts, so
@@ -19,10 +18,8 @@ public record RuncUpgrade(Host host, CompanionAction.Runc action) implements Wor
   private String version(String program) {
     return "v"
         + host.must(
-                "# ask runc for its version\n"
-                    + RuntimeKind.functions()
-                    + "runc_version "
-                    + program,
+                Script.of("ask runc for its version", "observe/host/runtime-kind.sh")
+                    .then("runc_version " + program),
                 LIMIT)
             .strip();
   }
@@ -38,10 +35,9 @@ public record RuncUpgrade(Host host, CompanionAction.Runc action) implements Wor
       throw failure(action.source() + " does not run there, so nothing was changed");
     }
     host.must(
-        "# replace runc\nset -eu\n"
-            + RuntimeKind.functions()
-            + ReplacedPrograms.functions()
-            + "replace %s \"$(runc_program)\"".formatted(Shell.quote(action.source())),
+        Script.of("replace runc", "observe/host/runtime-kind.sh", "graft/step/replace.sh")
+            .with("new", action.source())
+            .then("set -eu; replace \"$new\" \"$(runc_program)\""),
         LIMIT);
     return action.to();
   }

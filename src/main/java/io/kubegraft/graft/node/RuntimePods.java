@@ -1,12 +1,12 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +17,6 @@ final class RuntimePods {
   /// Beyond the limits that the script sets for its calls.
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
-  private static final String FUNCTIONS = Script.beside(RuntimePods.class, "pods.sh");
-
   private final Host host;
 
   RuntimePods(Host host) {
@@ -27,7 +25,7 @@ final class RuntimePods {
 
   /// Their IDs.
   List<String> ids() {
-    Output output = host.run("# list the pods\n" + FUNCTIONS + "pods\n", LIMIT);
+    Output output = host.run(Script.of("list the pods", "graft/node/pods.sh").then("pods"), LIMIT);
     if (!output.ok()) {
       throw new StepException(
           Code.REMOVAL,
@@ -46,7 +44,9 @@ final class RuntimePods {
   ///
   /// @return why some stay
   Optional<String> removeWithOwnNetwork() {
-    return staying("# remove pods from the pod network\n" + FUNCTIONS + "remove_with_own_network\n")
+    return staying(
+            Script.of("remove pods from the pod network", "graft/node/pods.sh")
+                .then("remove_with_own_network"))
         .map(pods -> "the pod network" + configuration() + " did not release " + pods);
   }
 
@@ -67,7 +67,8 @@ final class RuntimePods {
     if (ids().isEmpty()) {
       return;
     }
-    Optional<String> staying = staying("# remove the pods\n" + FUNCTIONS + "remove_all\n");
+    Optional<String> staying =
+        staying(Script.of("remove the pods", "graft/node/pods.sh").then("remove_all"));
     List<String> left = ids();
     if (!left.isEmpty()) {
       throw new StepException(
@@ -80,7 +81,7 @@ final class RuntimePods {
   }
 
   /// The pods that a script could not remove, with the runtime's words about the first one.
-  private Optional<String> staying(String script) {
+  private Optional<String> staying(Script script) {
     List<List<String>> lines =
         host.must(script, LIMIT)
             .lines()

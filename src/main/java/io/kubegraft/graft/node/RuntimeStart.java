@@ -1,10 +1,10 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action.StartRuntime;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// Starts the container runtime with the configuration that the donor's has.
@@ -23,22 +23,9 @@ public final class RuntimeStart implements Work {
   @Override
   public boolean check() {
     String script =
-        """
-        # check the container runtime
-        unit=%s
-        property() { systemctl show -p "$1" "$unit" | sed 's/^[^=]*=//'; }
-        systemctl is-active --quiet "$unit" && systemctl is-enabled --quiet "$unit" || exit 1
-        [ "$(property NeedDaemonReload)" = no ] || exit 1
-        pid=$(property MainPID)
-        path=$(property FragmentPath)
-        # It reads the trusted CAs only once.
-        for f in "$path" /etc/containerd/config.toml /proc/"$pid"/exe /etc/ssl/certs/ca-certificates.crt \\
-          /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem; do
-          [ -e "$f" ] || continue
-          [ "$(stat -L -c %%Z "$f")" -le "$(stat -c %%Y /proc/"$pid")" ] || exit 1
-        done
-        """
-            .formatted(Shell.quote(action.unit()));
+        Script.of("check the container runtime", "graft/node/runtime-current.sh")
+            .with("unit", action.unit())
+            .text();
     return newcomer.run(script, LIMIT).ok();
   }
 
@@ -56,23 +43,8 @@ public final class RuntimeStart implements Work {
   @Override
   public void verify(Progress progress) {
     newcomer.must(
-        """
-        # wait for the container runtime
-        unit=%s
-        PATH=/usr/local/bin:/opt/bin:$PATH
-        n=0
-        while [ $n -lt 100 ]; do
-          case $unit in
-            containerd*) ctr version >/dev/null 2>&1 && exit 0 ;;
-            *) systemctl is-active --quiet "$unit" && exit 0 ;;
-          esac
-          n=$((n + 1)); sleep 0.2
-        done
-        echo "$unit does not answer; the end of its log:" >&2
-        { %s; } >&2
-        exit 1
-        """
-            .formatted(Shell.quote(action.unit()), UnitLog.ofLastStart(action.unit(), 15).strip()),
+        Script.of("wait for the container runtime", "graft/node/runtime-wait.sh")
+            .with("unit", action.unit()),
         LIMIT);
   }
 }

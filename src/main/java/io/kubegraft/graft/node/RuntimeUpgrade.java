@@ -1,19 +1,17 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.graft.step.ReplacedPrograms;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.host.RuntimeKind;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -40,15 +38,8 @@ public final class RuntimeUpgrade implements Work {
     this.limit = limit;
   }
 
-  private static String script(String title, String body) {
-    return "# "
-        + title
-        + "\n"
-        + RuntimeKind.functions()
-        + ReplacedPrograms.functions()
-        + Script.beside(RuntimeUpgrade.class, "containerd-programs.sh")
-        + body
-        + "\n";
+  private static Script script(String title, String calls) {
+    return Script.of(title, "graft/node/containerd-programs.sh").then(calls);
   }
 
   @Override
@@ -83,7 +74,7 @@ public final class RuntimeUpgrade implements Work {
     if (failed.isEmpty()) {
       return before + " → " + action.to();
     }
-    String log = Rollback.log(() -> host.must(UnitLog.ofLastStart("containerd", 10), TO_CHANGE));
+    String log = Rollback.log(() -> UnitLog.of(host, "containerd", 10));
     progress.at("the new containerd did not come up; the old one comes back");
     String back =
         Rollback.to(
@@ -99,7 +90,7 @@ public final class RuntimeUpgrade implements Work {
   /// @return why it does not serve with that version
   private Optional<String> restarted(String version, Progress progress) {
     return host.run(script("restart containerd", "restart"), TO_CHANGE).ok()
-        ? new Waiting(limit, PAUSE, progress).inVain(() -> missing(version), next())
+        ? new Waiting(limit, PAUSE, progress).timeout(() -> missing(version), next())
         : Optional.of("containerd.service did not start");
   }
 

@@ -1,10 +1,10 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action.EnableService;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// Starts a service of a node that is in service, and has it start at boot. One that runs is not
@@ -48,20 +48,7 @@ public final class ServiceStart implements Work {
   @Override
   public void verify(Progress progress) {
     host.must(
-        """
-        # check the service
-        unit=%s
-        systemctl is-enabled --quiet "$unit" || { echo "$unit does not start at boot" >&2; exit 1; }
-        n=0
-        while [ $n -lt 100 ]; do
-          [ "$(systemctl is-active "$unit")" = active ] && exit 0
-          n=$((n + 1)); sleep 0.2
-        done
-        echo "$unit does not run; the end of its log:" >&2
-        { %s; } >&2
-        exit 1
-        """
-            .formatted(Shell.quote(action.unit()), UnitLog.ofLastStart(action.unit(), 15).strip()),
+        Script.of("check the service", "graft/node/service-wait.sh").with("unit", action.unit()),
         LIMIT);
   }
 }

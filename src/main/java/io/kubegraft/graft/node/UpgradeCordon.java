@@ -8,7 +8,6 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.Cordon;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.view.run.Progress;
 import java.util.Map;
 
 /// Cordons a node for the time of its upgrade. A label says so in the cluster itself: who continues

@@ -7,7 +7,6 @@ import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.view.run.Progress;
 
 /// Drains a node for its upgrade. If that fails it takes pods again before the next node's turn:
 /// otherwise one budget with a pod on every node would leave all of them cordoned and empty.

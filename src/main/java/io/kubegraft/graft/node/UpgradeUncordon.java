@@ -11,7 +11,6 @@ import io.kubegraft.plan.step.UpgradeAction.Uncordon;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import io.kubegraft.view.run.Progress;
 import java.util.List;
 import java.util.Map;
 

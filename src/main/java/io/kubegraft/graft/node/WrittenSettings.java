@@ -1,17 +1,18 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 
 /// The kernel settings and modules that kubegraft has saved on a host for its next boot.
 public final class WrittenSettings {
-  private static final String SCRIPT = Script.beside(WrittenSettings.class, "settings-back.sh");
 
   private WrittenSettings() {}
 
   /// Only the files change: what else runs on the host may rely on the kernel's present values.
   public static void takeBack(Host host) {
-    host.must("# take saved kernel settings back\n" + SCRIPT, Duration.ofMinutes(1));
+    host.must(
+        Script.of("take saved kernel settings back", "graft/node/settings-back.sh"),
+        Duration.ofMinutes(1));
   }
 }

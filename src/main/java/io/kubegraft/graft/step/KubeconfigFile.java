@@ -1,68 +1,80 @@
 package io.kubegraft.graft.step;
 
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.problem.Shell;
+import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.observe.call.Kubeconfig;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /// A kubeconfig on a host. The kubelet, the controller manager and the scheduler read theirs only
 /// when they start, so replacing one of these includes a restart.
-public record KubeconfigFile(Host host, String path) {
+public final class KubeconfigFile {
   /// systemd itself gives a service 90 seconds to stop.
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private static final String KUBELET = "kubelet";
   private static final Map<String, String> READERS =
       Map.of(
-          "/etc/kubernetes/kubelet.conf", KUBELET,
-          "/etc/kubernetes/controller-manager.conf", "kube-controller-manager",
-          "/etc/kubernetes/scheduler.conf", "kube-scheduler");
+          "/etc/kubernetes/kubelet.conf",
+          KUBELET,
+          "/etc/kubernetes/controller-manager.conf",
+          "kube-controller-manager",
+          "/etc/kubernetes/scheduler.conf",
+          "kube-scheduler");
 
-  /// Who is restarted with it.
-  public Optional<String> reader() {
-    return Optional.ofNullable(READERS.get(path));
+  private final Host host;
+  private final ManagedFile file;
+  private final Optional<String> reader;
+
+  /// @param code of a failure
+  public KubeconfigFile(Host host, String path, Code code) {
+    this.host = host;
+    this.file = new ManagedFile(host, path, code);
+    this.reader = Optional.ofNullable(READERS.get(path));
   }
 
-  /// The same, if that is a static pod.
-  public Optional<String> pod() {
-    return reader().filter(name -> !name.equals(KUBELET));
+  public boolean pointsTo(String server) {
+    return server().equals(Optional.of(server)) && !isRestartDue();
   }
 
-  /// Whether an earlier run has replaced it, and ended before the restart.
+  public Optional<String> server() {
+    return Kubeconfig.server(file.text());
+  }
+
+  /// Whether an earlier run has changed it, and ended before the restart.
   public boolean isRestartDue() {
-    return reader().isPresent() && new LoadedCopy(host, path).exists();
+    return reader.isPresent() && file.isLoadDue();
   }
 
-  /// File and restart are one script, which goes on when the connection ends. Where it is cut off
-  /// all the same, or fails, its {@link LoadedCopy} stays.
-  public void replace(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (reader().isEmpty()) {
-      host.write(path, bytes, host.modeOf(path));
-      return;
+  public void pointTo(String server, Progress progress) {
+    reader.ifPresentOrElse(
+        name -> file.change(pointedTo(server), () -> restart(name, progress)),
+        () -> pointWithoutRestartTo(server));
+  }
+
+  /// For another address of the server that it names already.
+  public void pointWithoutRestartTo(String server) {
+    file.replace(pointedTo(server));
+  }
+
+  private String pointedTo(String server) {
+    return Kubeconfig.pointedTo(file.text(), server)
+        .orElseThrow(() ->
+            new StepException(
+                Code.NODE_FILE,
+                host.name() + ": " + file.path() + " names no server",
+                Next.apply()));
+  }
+
+  private void restart(String name, Progress progress) {
+    progress.at("restarting " + name);
+    if (name.equals(KUBELET)) {
+      host.must("systemctl restart kubelet.service", LIMIT);
+    } else {
+      new StaticPod(host, name).restart(progress);
     }
-    host.write(path + ".kubegraft", bytes, host.modeOf(path));
-    host.must(
-        """
-        # restart %s with its new kubeconfig
-        trap '' HUP TERM
-        f=%s
-        loaded=$f%s
-        %s
-        { [ -e "$loaded" ] || ln -L "$f" "$loaded" 2>/dev/null || cp -p "$f" "$loaded"; } &&
-          mv -f "$f.kubegraft" "$(readlink -f "$f")" && %s && rm "$loaded"
-        """
-            .formatted(
-                reader().orElseThrow(),
-                Shell.quote(path),
-                LoadedCopy.SUFFIX,
-                OwnProcesses.functions(),
-                pod()
-                    .map(name -> "end_pod " + name + " 30")
-                    .orElse("systemctl restart kubelet.service")),
-        LIMIT);
   }
 }

@@ -3,6 +3,7 @@ package io.kubegraft.graft.step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,9 +16,7 @@ public final class NeededImages {
 
   public static void demand(Host host, List<String> images) {
     List<String> there =
-        host.must(
-                "# list images\nPATH=/usr/local/bin:/opt/bin:$PATH\nctr -n k8s.io images ls -q",
-                LIMIT)
+        host.must(Script.of("list images").then("ctr -n k8s.io images ls -q"), LIMIT)
             .lines()
             .toList();
     List<String> missing = images.stream().filter(image -> !there.contains(image)).toList();

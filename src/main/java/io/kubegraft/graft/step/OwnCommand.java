@@ -3,6 +3,7 @@ package io.kubegraft.graft.step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// A command of the operator's own, run on this machine with a few words behind it. Its exit status
@@ -51,9 +51,9 @@ public record OwnCommand(
             .redirectOutput(said.toFile())
             .start();
     try {
-      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(TimeLimits.stretched(limit))) {
         end(process);
-        throw failure("it did not end within " + limit.toSeconds() + " s");
+        throw failure("it did not end within " + TimeLimits.stretched(limit).toSeconds() + " s");
       }
     } catch (InterruptedException e) {
       end(process);

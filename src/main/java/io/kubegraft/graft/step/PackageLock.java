@@ -5,6 +5,8 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,11 +44,11 @@ public final class PackageLock {
 
   /// Installs as soon as nobody else does; once more where somebody came in between.
   public Output whenFree(Progress progress, Supplier<Output> installing) {
-    long end = System.nanoTime() + patience.toNanos();
+    Deadline end = Deadline.in(patience);
     while (true) {
-      awaitFree(progress, Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+      awaitFree(progress, end);
       Output output = installing.get();
-      if (System.nanoTime() > end || !TAKEN.matcher(output.stdout() + output.stderr()).find()) {
+      if (end.passed() || !TAKEN.matcher(output.stdout() + output.stderr()).find()) {
         return output;
       }
       // The lock may be held where /proc doesn't show it.
@@ -59,16 +61,15 @@ public final class PackageLock {
         pause, host.name() + ": interrupted while its package manager was in use", Next.apply());
   }
 
-  private void awaitFree(Progress progress, Duration left) {
-    long end = System.nanoTime() + left.toNanos();
+  private void awaitFree(Progress progress, Deadline end) {
     Optional<User> user = user();
     while (user.isPresent()) {
       String who = user.get().inWords();
-      if (System.nanoTime() > end) {
+      if (end.passed()) {
         throw new StepException(
             Code.PACKAGE_BUSY,
             "%s: its package manager has been in use for %s minutes: %s"
-                .formatted(host.name(), patience.toMinutes(), who),
+                .formatted(host.name(), end.total().toMinutes(), who),
             Next.on(host.name(), "ps -fp " + user.get().pid())
                 .as("shows what it does; when it is done:")
                 .thenApply());
@@ -90,28 +91,7 @@ public final class PackageLock {
   /// write down who they are.
   private Optional<User> user() {
     return host.must(
-            """
-            # find out who uses the package manager
-            user() {
-              [ -d "/proc/$1" ] || return 1
-              read -r program <"/proc/$1/comm" && echo "$1 $program"
-            }
-            users() {
-              for f in /var/lib/dpkg/lock-frontend /var/lib/dpkg/lock /var/lib/apt/lists/lock \\
-                /var/cache/apt/archives/lock; do
-                [ -e "$f" ] || continue
-                inode=$(stat -L -c %i "$f")
-                while read -r _ _ _ _ pid place _; do
-                  case $place in *:"$inode") user "$pid" ;; esac
-                done </proc/locks
-              done
-              for f in /run/zypp.pid /run/yum.pid /var/cache/dnf/*.pid /var/lib/dnf/*.pid; do
-                [ -s "$f" ] && read -r pid <"$f" && user "$pid"
-              done
-            }
-            users 2>/dev/null | head -n 1
-            """,
-            LIMIT)
+            Script.of("find out who uses the package manager", "graft/step/package-user.sh"), LIMIT)
         .lines()
         .map(line -> line.strip().split(" ", 2))
         .filter(words -> words.length == 2)

@@ -1,13 +1,12 @@
 package io.kubegraft.graft.step;
 
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 
-/// The processes of a host's own components, as {@link OwnProcesses} finds them: never a workload's
-/// of the same name.
+/// The processes of a host's own components, as processes.sh finds them: never a workload's of the
+/// same name.
 public final class Processes {
   /// What kubeadm runs on a control plane beside etcd, in the order in which they are ended: the
   /// API server last, for the others write their last words through it.
@@ -23,52 +22,27 @@ public final class Processes {
 
   /// Stops the kubelet for good.
   public static void endKubelet(Host host) {
-    host.must(
-        """
-        # stop the kubelet for good
-        systemctl disable --now kubelet.service 2>/dev/null
-        state=$(systemctl is-active kubelet.service)
-        case $state in
-          inactive | failed | unknown) exit 0 ;;
-          *) echo "kubelet.service is still $state" >&2; exit 1 ;;
-        esac
-        """,
-        KUBELET_LIMIT);
+    host.must(Script.of("stop the kubelet for good", "graft/step/kubelet-stop.sh"), KUBELET_LIMIT);
   }
 
-  /// Ends the programs of these static pods. A kubelet that runs starts them again.
+  /// Ends the programs of these static pods, in this order. A kubelet that runs starts them again.
   public static void end(Host host, List<String> pods) {
-    host.must(
-        """
-        # stop the processes of the control plane
-        %s
-        # three seconds to end by themselves: an API server has closed its port, and only waits for watches
-        for name in %s; do end_pod "$name" 30; done
-        exit 0
-        """
-            .formatted(OwnProcesses.functions(), Shell.words(pods)),
-        LIMIT);
+    pods.forEach(name -> new StaticPod(host, name).end());
   }
 
   /// Those of these static pods that run, each as its program's name and its number.
   public static List<String> running(Host host, List<String> pods) {
-    return host.must(
-            """
-            # find the processes of the control plane
-            %s
-            for name in %s; do pod_processes "$name" | sed "s/^/$name /"; done
-            """
-                .formatted(OwnProcesses.functions(), Shell.words(pods)),
-            LIMIT)
-        .lines()
+    return pods.stream()
+        .flatMap(name -> new StaticPod(host, name).pids().stream().map(pid -> name + " " + pid))
         .toList();
   }
 
   /// Whether it runs, as a service or in a static pod.
   public static boolean runs(Host host, String name) {
     return !host.must(
-            "# find %s\n%smain_processes %s"
-                .formatted(name, OwnProcesses.functions(), Shell.quote(name)),
+            Script.of("find " + name, "observe/host/processes.sh")
+                .with("name", name)
+                .then("main_processes \"$name\""),
             LIMIT)
         .isBlank();
   }

@@ -1,25 +1,21 @@
 package io.kubegraft.graft.step;
 
-import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
+import java.time.Duration;
 
-/// Script lines that print the end of a unit's log, for a step that failed. What the unit wrote
-/// before this run is about something else, and hides the reason.
+/// The end of a unit's log, since its last start.
 public final class UnitLog {
   private UnitLog() {}
 
-  /// What it wrote since its last start; all of it where systemd is too old to tell starts apart.
-  public static String ofLastStart(String unit, int lines) {
-    return """
-    start=$(systemctl show -p InvocationID --value %1$s 2>/dev/null)
-    journalctl -u %1$s ${start:+_SYSTEMD_INVOCATION_ID=$start + INVOCATION_ID=$start} \\
-      -n %2$d --no-pager -o cat 2>&1
-    """
-        .formatted(Shell.quote(unit), lines);
-  }
-
-  /// @param moment a variable of the script with the second in which the step began
-  public static String since(String moment, String unit, int lines) {
-    return "journalctl -u %s --since \"@$%s\" -n %d --no-pager -o cat 2>&1\n"
-        .formatted(Shell.quote(unit), moment, lines);
+  public static String of(Host host, String unit, int lines) {
+    return host.run(
+            Script.of("read the log of " + unit, "graft/step/unit-log.sh")
+                .with("unit", unit)
+                .with("lines", lines)
+                .then("unit_log \"$unit\" \"$lines\""),
+            Duration.ofSeconds(30))
+        .stdout()
+        .strip();
   }
 }

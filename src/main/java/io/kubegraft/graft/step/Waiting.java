@@ -5,6 +5,9 @@ import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
+import io.kubegraft.time.TimeLimits;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,17 +21,23 @@ import java.util.regex.Pattern;
 /// An API that doesn't answer for a moment is one more thing to wait for: API servers restart while
 /// control planes are added, also the one through which we look.
 ///
-/// @param limit how long it waits at most
+/// @param limit how long it waits at most, before {@link TimeLimits} stretch it
 /// @param pause between two looks
 /// @param progress told what is missing
 public record Waiting(Duration limit, Duration pause, Progress progress) {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Pattern ROLE = Pattern.compile("User \"[^\"]*\" cannot ");
 
+  /// For a limit that the operator has set, which is not stretched.
+  public static Waiting exactly(Duration limit, Duration pause, Progress progress) {
+    // Rounded up, so that messages name the same number of seconds.
+    return new Waiting(limit.dividedBy(TimeLimits.factor()).plusNanos(1), pause, progress);
+  }
+
   /// @param missing what is still in the way, empty when nothing is
   /// @param code of what it is when time runs out
   public void until(Supplier<Optional<String>> missing, Code code, Next next) {
-    inVain(missing, next)
+    timeout(missing, next)
         .ifPresent(why -> {
           throw new StepException(code, why, next);
         });
@@ -36,14 +45,17 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
 
   /// The same for a step that takes its change back before it fails.
   ///
-  /// @return what was missing when time ran out
-  public Optional<String> inVain(Supplier<Optional<String>> missing, Next next) {
-    long end = System.nanoTime() + limit.toNanos();
+  /// @return that time ran out, and what was missing then
+  public Optional<String> timeout(Supplier<Optional<String>> missing, Next next) {
+    return stillMissing(missing, next)
+        .map(what -> "timed out after " + TimeLimits.stretched(limit).toSeconds() + " s: " + what);
+  }
+
+  /// The same for a step that has its own words for it.
+  public Optional<String> stillMissing(Supplier<Optional<String>> missing, Next next) {
+    Deadline end = Deadline.in(limit);
     Optional<String> what = look(missing);
-    while (what.isPresent()) {
-      if (System.nanoTime() > end) {
-        return Optional.of("timed out after " + limit.toSeconds() + " s: " + what.orElseThrow());
-      }
+    while (what.isPresent() && !end.passed()) {
       progress.at("waiting: " + what.orElseThrow().lines().findFirst().orElse(""));
       pause(pause, "interrupted while waiting: " + what.orElseThrow(), next);
       what = look(missing);
@@ -54,7 +66,7 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
   /// @param interrupted what to say if somebody breaks it off
   public static void pause(Duration pause, String interrupted, Next next) {
     try {
-      Thread.sleep(pause);
+      Clock.SYSTEM.sleep(pause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StepException(Code.INTERRUPTED, interrupted, next, e);

@@ -10,6 +10,7 @@ import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.trial.Attempt;
 import io.kubegraft.plan.trial.Attempt.Kind;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +38,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
   private final Object explaining = new Object();
   private Optional<Opened> opened = Optional.empty();
   private List<ApiServer> servers = List.of();
-  private long serversSeen = System.nanoTime() - FRESH - 1;
+  private long serversSeen = Clock.SYSTEM.nanos() - FRESH - 1;
 
   /// Asks nothing yet.
   ///
@@ -78,12 +79,12 @@ public final class LiveProbes implements Probes, AutoCloseable {
 
   @Override
   public synchronized List<ApiServer> apiServers() {
-    if (System.nanoTime() - serversSeen > FRESH) {
+    if (Clock.SYSTEM.nanos() - serversSeen > FRESH) {
       servers =
           cluster.apiServersBy(opened().probes()).stream()
               .filter(server -> server.address().isPresent())
               .toList();
-      serversSeen = System.nanoTime();
+      serversSeen = Clock.SYSTEM.nanos();
     }
     return servers;
   }

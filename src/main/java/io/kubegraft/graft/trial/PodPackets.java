@@ -1,10 +1,8 @@
 package io.kubegraft.graft.trial;
 
-import io.kubegraft.observe.host.OwnProcesses;
-import io.kubegraft.observe.host.RuntimeKind;
-import io.kubegraft.observe.host.Script;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,8 +17,6 @@ record PodPackets(Host host, String uid) {
   static final String OK = "ok";
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
-  private static final String ENTER = Script.beside(PodPackets.class, "enter.sh");
-  private static final String PACKETS = Script.beside(PodPackets.class, "packets.sh");
 
   static PodPackets of(Probes.Pod pod) {
     return new PodPackets(pod.party().host().orElseThrow(), pod.uid());
@@ -28,26 +24,23 @@ record PodPackets(Host host, String uid) {
 
   /// The image of the pods' sandboxes on a host.
   static String pauseImage(Host host) {
-    String script = Script.beside(PodPackets.class, "image.sh");
-    return host.must(given(script, RuntimeKind.functions()), LIMIT).strip();
+
+    return host.must(Script.of("find the pause image", "graft/trial/image.sh"), LIMIT).strip();
   }
 
   /// Each call is a function and its arguments; all run side by side.
   ///
   /// @return what came of them, by key
   Map<String, String> run(List<List<String>> calls) {
-    StringBuilder script = new StringBuilder(PACKETS);
+    StringBuilder script =
+        new StringBuilder(Script.of("send packets", "graft/trial/packets.sh").text());
     calls.forEach(call -> script.append(Shell.words(call)).append(" &\n"));
     script.append("wait\n");
     Map<String, String> said = new HashMap<>();
     host.must(
-            given(
-                ENTER,
-                OwnProcesses.functions()
-                    + "uid="
-                    + Shell.quote(uid)
-                    + " script="
-                    + Shell.quote(script.toString())),
+            Script.of("send packets from the trial's pod", "graft/trial/enter.sh")
+                .with("uid", uid)
+                .with("script", script.toString()),
             LIMIT)
         .lines()
         .map(line -> line.split(" ", 2))
@@ -64,14 +57,12 @@ record PodPackets(Host host, String uid) {
 
   /// What carries this host's packets to a pod on another node, as `overlay.sh` says it.
   String overlay(String address) {
-    String script = Script.beside(PodPackets.class, "overlay.sh");
-    return host.must(given(script, "address=" + Shell.quote(address)), LIMIT).strip();
-  }
 
-  /// The first line stays the first: messages call a script by it.
-  private static String given(String script, String variables) {
-    int second = script.indexOf('\n') + 1;
-    return script.substring(0, second) + variables + "\n" + script.substring(second);
+    return host.must(
+            Script.of("find what carries packets to another node's pods", "graft/trial/overlay.sh")
+                .with("address", address),
+            LIMIT)
+        .strip();
   }
 
   /// A DNS query for a name's address (RFC 1035, 4.1), as `printf` takes it.

@@ -12,6 +12,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -110,14 +111,14 @@ final class SharedPods {
 
   private final class Shared {
     private final String name = TrialPods.newName();
-    private final long born = System.nanoTime();
+    private final long born = Clock.SYSTEM.nanos();
     private int users;
     private Optional<Started> started = Optional.empty();
     private Optional<StepException> refused = Optional.empty();
     private TrialPods.State state = new TrialPods.State("", "", Optional.empty(), false);
 
     boolean isOld() {
-      return System.nanoTime() - born > SHARED_FOR.toNanos();
+      return Clock.SYSTEM.nanos() - born > SHARED_FOR.toNanos();
     }
 
     synchronized Started started(Party party, Optional<String> image, Progress progress) {
@@ -143,13 +144,13 @@ final class SharedPods {
     private Started start(Party party, String image, Progress progress) {
       // A drain may have evicted a webhook's pod a moment ago.
       new Waiting(starting.dividedBy(3), PAUSE.multipliedBy(6), progress)
-          .inVain(() -> create(party, image), Next.apply())
+          .timeout(() -> create(party, image), Next.apply())
           .ifPresent(why -> {
             throw refusal(why);
           });
       Optional<String> failure =
           new Waiting(starting, pause(), progress)
-              .inVain(this::missing, Next.apply())
+              .timeout(this::missing, Next.apply())
               .map(why -> why + warning())
               .or(() -> state.waiting().filter(_ -> state.over()))
               .map(why -> "on " + party.node() + ": " + why);

@@ -89,7 +89,7 @@ public final class Trial {
       }
     }
     if (patience.isPositive() && mayChange()) {
-      new Waiting(patience, PAUSE, progress).inVain(this::fault, Next.apply());
+      new Waiting(patience, PAUSE, progress).timeout(this::fault, Next.apply());
     }
     return verdict.with(verdict.faults().stream().map(this::explained).toList());
   }

@@ -23,6 +23,7 @@ import io.kubegraft.observe.call.Digests;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.TimeLimits;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -89,7 +90,7 @@ public final class KubeApi implements AutoCloseable {
         .newClient(
             new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
                 .withRequestRetryBackoffLimit(again)
-                .withRequestTimeout(millis)
+                .withRequestTimeout(millis * TimeLimits.factor())
                 .build())
         .adapt(KubernetesClient.class);
   }

@@ -9,6 +9,8 @@ import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +89,7 @@ final class Pages {
 
   /// Asks again while the server has too much to do.
   static <T> T patiently(Supplier<T> request) {
-    long end = System.nanoTime() + BUSY.toNanos();
+    Deadline end = Deadline.in(BUSY);
     while (true) {
       try {
         return request.get();
@@ -95,7 +97,7 @@ final class Pages {
         if (e.getCode() != TOO_MANY_REQUESTS) {
           throw e;
         }
-        if (System.nanoTime() - end > 0) {
+        if (end.passed()) {
           throw new ObserveException(
               Code.CLUSTER_UNREADABLE,
               "the API server has too much to do: it asked to wait (429) for more than %s s: %s"
@@ -111,7 +113,7 @@ final class Pages {
 
   private static void pause() {
     try {
-      Thread.sleep(PAUSE);
+      Clock.SYSTEM.sleep(PAUSE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ObserveException(

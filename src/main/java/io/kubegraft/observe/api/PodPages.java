@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.kubegraft.observe.call.Calls;
+import io.kubegraft.time.Deadline;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -137,7 +138,7 @@ final class PodPages {
                     byte[].class)
                 .exceptionally(PodPages::unanswered),
             "the list of pods",
-            System.nanoTime() + LIMIT.toNanos());
+            Deadline.in(LIMIT).endNanos());
     if (answer.code() != HttpURLConnection.HTTP_OK) {
       throw new KubernetesClientException(
           new StatusBuilder().withCode(answer.code()).withMessage(said(answer.body())).build());

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.TimeLimits;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -141,7 +142,7 @@ public final class TrialPods {
   private Optional<Job> timer(String name, PodSpec pod) {
     JobSpec spec = new JobSpec();
     spec.setParallelism(0);
-    spec.setActiveDeadlineSeconds(LIFETIME.toSeconds());
+    spec.setActiveDeadlineSeconds(TimeLimits.stretched(LIFETIME).toSeconds());
     spec.setTtlSecondsAfterFinished(0);
     spec.setTemplate(new PodTemplateSpec(new ObjectMeta(), pod));
     Job job = new Job();

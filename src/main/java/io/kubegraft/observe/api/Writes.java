@@ -5,6 +5,8 @@ import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 
@@ -34,7 +36,7 @@ final class Writes {
   /// @param look the command that shows it
   /// @param attempt reads, judges and writes once; run anew, it starts from what is there then
   void to(String what, Next look, Runnable attempt) {
-    long end = System.nanoTime() + limit.toNanos();
+    Deadline end = Deadline.in(limit);
     Duration pause = FIRST_PAUSE;
     for (int tries = 1; ; tries++) {
       KubernetesClientException said;
@@ -48,7 +50,7 @@ final class Writes {
         said = e;
       }
       Duration wait = longer(pause, asked.remaining());
-      if (System.nanoTime() + wait.toNanos() > end) {
+      if (wait.compareTo(end.left()) > 0) {
         throw new ObserveException(Code.API_REFUSED, inWords(what, tries, said), look, said);
       }
       sleep(wait, what, look);
@@ -102,7 +104,7 @@ final class Writes {
 
   private static void sleep(Duration pause, String what, Next look) {
     try {
-      Thread.sleep(pause);
+      Clock.SYSTEM.sleep(pause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ObserveException(

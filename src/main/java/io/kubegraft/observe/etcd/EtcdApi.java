@@ -11,6 +11,8 @@ import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.call.EtcdCallException;
 import io.kubegraft.observe.call.Unanswered;
 import io.kubegraft.remote.Host;
+import io.kubegraft.time.Deadline;
+import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -99,7 +101,7 @@ public final class EtcdApi implements AutoCloseable {
       Host via, SSLContext tls, List<String> endpoints, EtcdGateways gateways, Duration asking) {
     return new EtcdApi(
         via,
-        HttpClient.newBuilder().sslContext(tls).connectTimeout(LIMIT).build(),
+        HttpClient.newBuilder().sslContext(tls).connectTimeout(TimeLimits.stretched(LIMIT)).build(),
         endpoints,
         gateways,
         asking);
@@ -382,18 +384,19 @@ public final class EtcdApi implements AutoCloseable {
   }
 
   private String exchange(String endpoint, String path, Optional<String> body, Duration limit) {
-    long end = System.nanoTime() + limit.toNanos();
+    Deadline end = Deadline.in(limit);
     return exchange(gateways.of(endpoint), path, body, end, READS.contains(path));
   }
 
   /// @param again whether it may be asked once more: a connection that was kept from the last call
   ///   is closed when the member restarts, which is seen only now
-  private String exchange(URI target, String path, Optional<String> body, long end, boolean again) {
+  private String exchange(
+      URI target, String path, Optional<String> body, Deadline end, boolean again) {
     Host.Tunnel way = tunnel(target);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(
                 URI.create(target.getScheme() + "://127.0.0.1:" + way.localPort() + path))
-            .timeout(Duration.ofNanos(Math.max(1, end - System.nanoTime())));
+            .timeout(Duration.ofMillis(end.millis()));
     body.map(HttpRequest.BodyPublishers::ofString).ifPresentOrElse(request::POST, request::GET);
     try {
       HttpResponse<String> answer =

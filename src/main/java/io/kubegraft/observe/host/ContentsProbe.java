@@ -6,6 +6,7 @@ import io.kubegraft.cluster.HostItem.Kind;
 import io.kubegraft.cluster.Tools;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 /// Reads what a site has put on a host, and asks another host for the same: one round trip each.
 public final class ContentsProbe {
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final String SCRIPT = Script.named("packages.sh") + Script.named("contents.sh");
 
   /// Units that kubegraft's own steps enable, that follow from a host's roles or hardware, or of
   /// which the check of the host speaks.
@@ -43,7 +43,7 @@ public final class ContentsProbe {
   /// @param own the host's names and addresses
   public static List<HostItem> read(Host host, Collection<String> own) {
     String names = own.stream().map(it -> " -e " + Shell.quote(it)).collect(Collectors.joining());
-    ProbeAnswer answer = ask(host, "# read what the host has\n", "contents" + names);
+    ProbeAnswer answer = ask(host, "read what the host has", "contents" + names);
     return Stream.concat(files(answer, own), others(answer, own)).sorted(HostItem.ORDER).toList();
   }
 
@@ -58,7 +58,7 @@ public final class ContentsProbe {
     ProbeAnswer answer =
         ask(
             host,
-            "# compare the host with its siblings\n",
+            "compare the host with its siblings",
             "absent %s\nlive %s\nwithout_files"
                 .formatted(Shell.words(names(items, Kind.FILE).toList()), Shell.words(settings)));
     Set<String> absent = Set.copyOf(answer.all("absent"));
@@ -81,7 +81,11 @@ public final class ContentsProbe {
 
   private static ProbeAnswer ask(Host host, String title, String calls) {
     String packages = "\ninstalled " + Shell.words(Tools.PACKAGES) + "\nexit 0\n";
-    return ProbeAnswer.of(host.must(title + SCRIPT + calls + packages, LIMIT));
+    return ProbeAnswer.of(
+        host.must(
+            Script.of(title, "observe/host/packages.sh", "observe/host/contents.sh")
+                .then(calls + packages),
+            LIMIT));
   }
 
   private static Stream<String> names(List<HostItem> items, Kind kind) {

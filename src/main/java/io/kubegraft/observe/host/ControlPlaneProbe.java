@@ -7,6 +7,7 @@ import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -33,10 +34,12 @@ public final class ControlPlaneProbe {
   }
 
   static String script() {
-    return "# read the configuration of the control plane\n"
-        + Script.named(FrontLines.SCRIPT)
-        + KubeadmPatches.functions()
-        + Script.named("control-plane.sh");
+    return Script.of(
+            "read the configuration of the control plane",
+            "observe/host/front.sh",
+            "observe/host/patches.sh",
+            "observe/host/control-plane.sh")
+        .text();
   }
 
   static ControlPlaneModel parse(String host, String output) {

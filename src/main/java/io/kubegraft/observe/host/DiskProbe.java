@@ -4,6 +4,7 @@ import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -33,9 +34,9 @@ public final class DiskProbe {
   }
 
   private static String script() {
-    return "# read the configuration files\n"
-        + Script.named(FrontLines.SCRIPT)
-        + Script.named("disk.sh");
+    return Script.of(
+            "read the configuration files", "observe/host/front.sh", "observe/host/disk.sh")
+        .text();
   }
 
   static OnHost parse(String host, String output) {

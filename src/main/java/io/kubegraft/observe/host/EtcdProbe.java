@@ -8,6 +8,7 @@ import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,9 +32,9 @@ public final class EtcdProbe {
   }
 
   static String script() {
-    return "# read the configuration of etcd\n"
-        + Script.named("linked.sh")
-        + Script.named("etcd.sh");
+    return Script.of(
+            "read the configuration of etcd", "observe/host/linked.sh", "observe/host/etcd.sh")
+        .text();
   }
 
   static EtcdModel parse(String host, String output) {

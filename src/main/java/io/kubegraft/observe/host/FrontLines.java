@@ -8,7 +8,6 @@ import java.util.TreeSet;
 
 /// What `front.sh` prints, one fact a line.
 final class FrontLines {
-  static final String SCRIPT = "front.sh";
 
   private final Set<String> parts = new TreeSet<>();
   private final Set<String> packages = new TreeSet<>();

@@ -7,6 +7,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -86,7 +87,7 @@ public final class HostProbe {
   }
 
   private static String script() {
-    return Script.named("packages.sh") + Script.named("probe.sh");
+    return Script.of("check the host", "observe/host/packages.sh", "observe/host/probe.sh").text();
   }
 
   /// The host's clock minus ours.

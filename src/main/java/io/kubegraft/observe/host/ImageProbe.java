@@ -1,6 +1,7 @@
 package io.kubegraft.observe.host;
 
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,17 +12,6 @@ public final class ImageProbe {
   private ImageProbe() {}
 
   public static List<String> images(Host host) {
-    return host.must(
-            """
-            # list images
-            PATH=/usr/local/bin:/opt/bin:$PATH
-            ctr -n k8s.io images check 2>/dev/null | while read -r ref _ _ status _; do
-              case $ref:$status in sha256:*) ;; *:complete*) echo "$ref" ;; esac
-            done
-            exit 0
-            """,
-            LIMIT)
-        .lines()
-        .toList();
+    return host.must(Script.of("list images", "observe/host/images.sh"), LIMIT).lines().toList();
   }
 }

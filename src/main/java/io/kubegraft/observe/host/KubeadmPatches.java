@@ -1,6 +1,7 @@
 package io.kubegraft.observe.host;
 
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -11,16 +12,10 @@ public final class KubeadmPatches {
   /// Empty if that folder is not there.
   public static Optional<String> folderOn(Host host) {
     return host.must(
-            "# find kubeadm's patches\n"
-                + functions()
-                + "[ ! -d \"$(patches_folder)\" ] || patches_folder",
+            Script.of("find kubeadm's patches", "observe/host/patches.sh")
+                .then("[ ! -d \"$(patches_folder)\" ] || patches_folder"),
             Duration.ofSeconds(30))
         .lines()
         .findFirst();
-  }
-
-  /// The shell function `patches_folder`.
-  static String functions() {
-    return Script.named("patches.sh");
   }
 }

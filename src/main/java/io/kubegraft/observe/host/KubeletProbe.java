@@ -7,6 +7,7 @@ import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,11 +27,12 @@ public final class KubeletProbe {
     return parse(
         host.name(),
         host.must(
-            "# read how the kubelet is started\n"
-                + Script.named("owners.sh")
-                + OwnProcesses.functions()
-                + RuntimeKind.functions()
-                + Script.named("kubelet.sh"),
+            Script.of(
+                "read how the kubelet is started",
+                "observe/host/owners.sh",
+                "observe/host/processes.sh",
+                "observe/host/runtime-kind.sh",
+                "observe/host/kubelet.sh"),
             LIMIT));
   }
 

@@ -2,6 +2,7 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +16,11 @@ public final class MemberProbe {
   public static MemberSetup read(Host host) {
     List<String> lines =
         host.must(
-                "# read how etcd is installed\n"
-                    + Script.named("owners.sh")
-                    + EtcdKind.functions()
-                    + Script.named("member.sh"),
+                Script.of(
+                    "read how etcd is installed",
+                    "observe/host/owners.sh",
+                    "observe/host/etcd-kind.sh",
+                    "observe/host/member.sh"),
                 LIMIT)
             .lines()
             .toList();

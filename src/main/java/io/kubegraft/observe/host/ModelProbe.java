@@ -11,6 +11,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Reads from a donor what makes it a node: one script, one round trip.
 public final class ModelProbe {
@@ -46,17 +46,16 @@ public final class ModelProbe {
   }
 
   private static String script(Collection<String> extras) {
-    return "# read the configuration of the node\n"
-        + Stream.of(
-                "linked.sh",
-                "reads.sh",
-                "trusts.sh",
-                "site.sh",
-                "extra.sh",
-                "owners.sh",
-                "model.sh")
-            .map(Script::named)
-            .collect(Collectors.joining())
+    return Script.of(
+                "read the configuration of the node",
+                "observe/host/linked.sh",
+                "observe/host/reads.sh",
+                "observe/host/trusts.sh",
+                "observe/host/site.sh",
+                "observe/host/extra.sh",
+                "observe/host/owners.sh",
+                "observe/host/model.sh")
+            .text()
         + extras.stream()
             .map(path -> "extra " + Shell.quote(path) + "\n")
             .collect(Collectors.joining())

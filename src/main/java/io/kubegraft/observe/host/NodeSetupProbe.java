@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.cluster.NodeSetup;
 import io.kubegraft.cluster.NodeSetup.CniConfig;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,9 +27,11 @@ public final class NodeSetupProbe {
 
   public static NodeSetup read(Host host) {
     String script =
-        "# read the node's own settings\n"
-            + Script.named("reads.sh")
-            + Script.named("node-setup.sh");
+        Script.of(
+                "read the node's own settings",
+                "observe/host/reads.sh",
+                "observe/host/node-setup.sh")
+            .text();
     Optional<String> providerId = Optional.empty();
     List<String> access = new ArrayList<>();
     List<CniConfig> configs = new ArrayList<>();

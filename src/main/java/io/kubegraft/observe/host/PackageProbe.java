@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -17,10 +17,8 @@ public final class PackageProbe {
   /// @return those of them
   public static Set<String> available(Host host, Collection<String> packages) {
     return host.must(
-            "# ask the package manager\nset -- "
-                + Shell.words(packages.stream().sorted().toList())
-                + "\n"
-                + Script.named("available.sh"),
+            Script.of("ask the package manager", "observe/host/available.sh")
+                .arguments(packages.stream().sorted().toList()),
             LIMIT)
         .lines()
         .filter(packages::contains)

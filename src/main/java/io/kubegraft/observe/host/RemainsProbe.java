@@ -13,6 +13,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,12 +78,12 @@ public final class RemainsProbe {
     return parse(
         host.name(),
         host.must(
-            "# look for what is left of etcd\nverify="
-                + (verify ? "yes" : "no")
-                + "\n"
-                + DiskRoom.functions()
-                + EtcdKind.functions()
-                + Script.named("remains.sh"),
+            Script.of(
+                    "look for what is left of etcd",
+                    "observe/host/room.sh",
+                    "observe/host/etcd-kind.sh",
+                    "observe/host/remains.sh")
+                .with("verify", verify ? "yes" : "no"),
             verify ? VERIFYING : LIMIT));
   }
 

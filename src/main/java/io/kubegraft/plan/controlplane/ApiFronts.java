@@ -20,6 +20,7 @@ import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Identity;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
@@ -230,14 +231,17 @@ public final class ApiFronts {
     Set<String> addresses = new TreeSet<>();
     fronts.keySet().forEach(host -> addresses.add(address(host)));
     newcomers.forEach(graft -> addresses.add(HostIdentities.address(graft.host())));
-    List<Step> told = others(steps, servers, addresses, List.of(), List.of(last));
+    List<Step> told =
+        others(steps.in(Phase.SHARED_ADDRESS), servers, addresses, List.of(), List.of(last));
     return newcomers.stream()
         .map(graft ->
-            steps.add(
-                graft.name(),
-                share(graft, servers, addresses),
-                "the API's address must be able to move to it",
-                told))
+            steps
+                .in(Phase.SHARED_ADDRESS)
+                .add(
+                    graft.name(),
+                    share(graft, servers, addresses),
+                    "the API's address must be able to move to it",
+                    told))
         .toList();
   }
 
@@ -264,7 +268,7 @@ public final class ApiFronts {
   ///
   /// @return what to wait for: the last of them, or what was before
   private List<Step> others(
-      StepList steps,
+      StepList.Section section,
       Map<String, String> servers,
       Collection<String> addresses,
       List<String> gone,
@@ -276,7 +280,7 @@ public final class ApiFronts {
       if (leadsToServers(front)) {
         last =
             List.of(
-                steps.add(
+                section.add(
                     host,
                     new ControlPlaneAction.HaproxyServers(servers, gone(servers)),
                     "clients come to the API servers through it",
@@ -286,7 +290,7 @@ public final class ApiFronts {
       if (!front.peers().isEmpty()) {
         last =
             List.of(
-                steps.add(
+                section.add(
                     host,
                     new ControlPlaneAction.KeepalivedPeers(peers, gone),
                     "its keepalived talks only to those that it lists",
@@ -311,11 +315,13 @@ public final class ApiFronts {
       for (RemovedHost leaver : leavers) {
         emptied.put(
             leaver.host(),
-            steps.add(
-                leaver.host(),
-                new RemovalAction.LeaveAddress(parts(), endpoint(), addresses(), servers),
-                "clients of the API must not come here when its API server stops",
-                StepList.ifAny(emptied, leaver.host())));
+            steps
+                .in(Phase.DRAIN)
+                .add(
+                    leaver.host(),
+                    new RemovalAction.LeaveAddress(parts(), endpoint(), addresses(), servers),
+                    "clients of the API must not come here when its API server stops",
+                    StepList.ifAny(emptied, leaver.host())));
       }
     }
     Set<String> staying = new TreeSet<>();
@@ -330,7 +336,7 @@ public final class ApiFronts {
         leavers.stream()
             .flatMap(leaver -> StepList.ifAny(emptied, leaver.host()).stream())
             .toList();
-    List<Step> told = others(steps, servers, staying, gone, before);
+    List<Step> told = others(steps.in(Phase.DRAIN), servers, staying, gone, before);
     if (!told.equals(before)) {
       leavers.forEach(leaver -> emptied.put(leaver.host(), told.getLast()));
     }

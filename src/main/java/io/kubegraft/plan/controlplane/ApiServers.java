@@ -14,6 +14,7 @@ import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
@@ -63,15 +64,17 @@ public final class ApiServers {
       return Optional.empty();
     }
     return Optional.of(
-        steps.add(
-            state.api().coordinator(),
-            new ControlPlaneAction.KubeadmConfig(
-                stale ? etcdUrls : state.settings().etcdEndpoints().stream().sorted().toList(),
-                sans),
-            newControlPlanes.isEmpty()
-                ? "its list of etcd members is out of date, and new control planes use it"
-                : "new control planes use it when they join",
-            after));
+        steps
+            .in(Phase.CONTROL_PLANES)
+            .add(
+                state.api().coordinator(),
+                new ControlPlaneAction.KubeadmConfig(
+                    stale ? etcdUrls : state.settings().etcdEndpoints().stream().sorted().toList(),
+                    sans),
+                newControlPlanes.isEmpty()
+                    ? "its list of etcd members is out of date, and new control planes use it"
+                    : "new control planes use it when they join",
+                after));
   }
 
   /// Hosts in service whose API servers will be told of these members of etcd.
@@ -125,18 +128,22 @@ public final class ApiServers {
           model.map(it -> EtcdEndpoints.lacking(sans, it.sans())).orElse(List.of());
       if (stale || !unnamed.isEmpty()) {
         Step step =
-            steps.add(
-                host.name(),
-                new ControlPlaneAction.UpdateApiServer(
-                    host.nodeName(), stale ? etcdUrls : itsOwn(host, etcdUrls), sans),
-                // A new certificate alone is taken up by the server that runs.
-                stale ? new Disruption.Restarts("kube-apiserver", host.name()) : Disruption.none(),
-                why(
-                    stale,
-                    EtcdEndpoints.serversLack(host, state, etcdUrls),
-                    unnamed,
-                    stale && hosts.size() == 1),
-                after);
+            steps
+                .in(Phase.API_SERVERS)
+                .add(
+                    host.name(),
+                    new ControlPlaneAction.UpdateApiServer(
+                        host.nodeName(), stale ? etcdUrls : itsOwn(host, etcdUrls), sans),
+                    // A new certificate alone is taken up by the server that runs.
+                    stale
+                        ? new Disruption.Restarts("kube-apiserver", host.name())
+                        : Disruption.none(),
+                    why(
+                        stale,
+                        EtcdEndpoints.serversLack(host, state, etcdUrls),
+                        unnamed,
+                        stale && hosts.size() == 1),
+                    after);
         after = List.of(step);
         last = Optional.of(step);
       }

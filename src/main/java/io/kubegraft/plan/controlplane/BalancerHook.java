@@ -7,6 +7,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.Collection;
@@ -50,11 +51,13 @@ public final class BalancerHook {
       String why,
       Collection<Step> after) {
     return command.map(line ->
-        steps.add(
-            host,
-            new ControlPlaneAction.Balancer(in, node, HostPort.of(address, port()), line),
-            why,
-            after));
+        steps
+            .in(in ? Phase.CONTROL_PLANES : Phase.DRAIN)
+            .add(
+                host,
+                new ControlPlaneAction.Balancer(in, node, HostPort.of(address, port()), line),
+                why,
+                after));
   }
 
   private String port() {

@@ -9,6 +9,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -42,12 +43,17 @@ public final class ControlPlaneSteps {
   }
 
   public Step shared(StepList steps, Step files) {
-    return steps.add(
-        node.host().name(),
-        new ControlPlaneAction.CopyShared(
-            node.donor().name(), node.from(), node.to(), model.shared().stream().sorted().toList()),
-        "all control planes must use the same keys and policies",
-        List.of(files));
+    return steps
+        .in(Phase.PREPARE)
+        .add(
+            node.host().name(),
+            new ControlPlaneAction.CopyShared(
+                node.donor().name(),
+                node.from(),
+                node.to(),
+                model.shared().stream().sorted().toList()),
+            "all control planes must use the same keys and policies",
+            List.of(files));
   }
 
   /// @param disrupts what it does to etcd, where that is kubeadm's
@@ -60,24 +66,26 @@ public final class ControlPlaneSteps {
             servers.put(path, ownIfOneControlPlane(server));
           }
         });
-    return steps.add(
-        node.host().name(),
-        new ControlPlaneAction.JoinControlPlane(
-            state.api().coordinator(),
-            node.donor().name(),
-            node.host().nodeName(),
-            node.ownAddress(),
-            Endpoint.forJoining(spec, state),
-            state.settings().caPin(),
-            ignored(),
-            node.labels(),
-            node.taints(),
-            servers,
-            state.settings().certificatesDir(),
-            !EtcdHosts.isExternal(state)),
-        disrupts,
-        "one control plane at a time, only while every API server and etcd member is healthy",
-        after);
+    return steps
+        .in(Phase.CONTROL_PLANES)
+        .add(
+            node.host().name(),
+            new ControlPlaneAction.JoinControlPlane(
+                state.api().coordinator(),
+                node.donor().name(),
+                node.host().nodeName(),
+                node.ownAddress(),
+                Endpoint.forJoining(spec, state),
+                state.settings().caPin(),
+                ignored(),
+                node.labels(),
+                node.taints(),
+                servers,
+                state.settings().certificatesDir(),
+                !EtcdHosts.isExternal(state)),
+            disrupts,
+            "one control plane at a time, only while every API server and etcd member is healthy",
+            after);
   }
 
   /// Since v2.31 Kubespray leaves a later control plane's admin.conf pointing to the first. A new

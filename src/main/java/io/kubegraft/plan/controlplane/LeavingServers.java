@@ -18,6 +18,7 @@ import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Next;
@@ -67,16 +68,18 @@ public final class LeavingServers {
     for (HostSpec host : hosts) {
       last =
           List.of(
-              steps.add(
-                  host.name(),
-                  new ControlPlaneAction.UpdateApiServer(host.nodeName(), urls, List.of()),
-                  new Disruption.Restarts("kube-apiserver", host.name()),
-                  "it must ask only members that stay"
-                      + (onlyOne
-                          ? "; it is the only API server: the API is down for some seconds while it"
-                              + " restarts"
-                          : ""),
-                  last));
+              steps
+                  .in(Phase.STAYING_API_SERVERS)
+                  .add(
+                      host.name(),
+                      new ControlPlaneAction.UpdateApiServer(host.nodeName(), urls, List.of()),
+                      new Disruption.Restarts("kube-apiserver", host.name()),
+                      "it must ask only members that stay"
+                          + (onlyOne
+                              ? "; it is the only API server: the API is down for some seconds while it"
+                                  + " restarts"
+                              : ""),
+                      last));
     }
     return hosts.isEmpty() ? Optional.empty() : Optional.of(last.getFirst());
   }
@@ -91,11 +94,13 @@ public final class LeavingServers {
         .filter(url -> beforeAndAfter.names(HostPort.hostOfUrl(url)))
         .ifPresent(_ ->
             all.add(
-                steps.add(
-                    after.api().coordinator(),
-                    new ControlPlaneAction.ClusterInfo("https://" + endpoint()),
-                    "new nodes ask there for the cluster's CA when they join",
-                    before)));
+                steps
+                    .in(Phase.REFERENCES)
+                    .add(
+                        after.api().coordinator(),
+                        new ControlPlaneAction.ClusterInfo("https://" + endpoint()),
+                        "new nodes ask there for the cluster's CA when they join",
+                        before)));
     new TreeMap<>(beforeAndAfter.references().hosts())
         .forEach((host, found) -> {
           if (found instanceof OnHost.Files files) {
@@ -116,7 +121,7 @@ public final class LeavingServers {
             .map(Node::name)
             .toList(),
         after,
-        steps,
+        steps.in(Phase.REFERENCES),
         "files there may name the removed hosts and can't be read now",
         before);
   }
@@ -144,15 +149,17 @@ public final class LeavingServers {
       return Optional.empty();
     }
     return Optional.of(
-        steps.add(
-            after.api().coordinator(),
-            new ControlPlaneAction.KubeadmConfig(
-                endpoints ? urls : is.etcdEndpoints().stream().sorted().toList(),
-                List.of(),
-                dropped,
-                endpoint),
-            "new control planes use it when they join",
-            before));
+        steps
+            .in(Phase.REFERENCES)
+            .add(
+                after.api().coordinator(),
+                new ControlPlaneAction.KubeadmConfig(
+                    endpoints ? urls : is.etcdEndpoints().stream().sorted().toList(),
+                    List.of(),
+                    dropped,
+                    endpoint),
+                "new control planes use it when they join",
+                before));
   }
 
   private String endpoint() {
@@ -173,13 +180,15 @@ public final class LeavingServers {
     return servers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            steps.add(
-                host,
-                new ControlPlaneAction.Kubeconfigs(servers),
-                own.isPresent()
-                    ? "a control plane asks its own API server"
-                    : "the API server that it asks is removed",
-                before));
+            steps
+                .in(Phase.REFERENCES)
+                .add(
+                    host,
+                    new ControlPlaneAction.Kubeconfigs(servers),
+                    own.isPresent()
+                        ? "a control plane asks its own API server"
+                        : "the API server that it asks is removed",
+                    before));
   }
 
   /// A control plane's haproxy has learned of it before ({@link ApiFronts}).
@@ -191,19 +200,21 @@ public final class LeavingServers {
       return Optional.empty();
     }
     return Optional.of(
-        steps.add(
-            host,
-            files.haproxy()
-                ? haproxy()
-                : new ControlPlaneAction.UpdateProxy(
-                    new Proxies(
-                            beforeAndAfter.spec(),
-                            after,
-                            Models.ofNodes(Map.of()),
-                            Scope.everything())
-                        .servers(List.of())),
-            "its kubelet and kube-proxy reach the API through it",
-            before));
+        steps
+            .in(Phase.REFERENCES)
+            .add(
+                host,
+                files.haproxy()
+                    ? haproxy()
+                    : new ControlPlaneAction.UpdateProxy(
+                        new Proxies(
+                                beforeAndAfter.spec(),
+                                after,
+                                Models.ofNodes(Map.of()),
+                                Scope.everything())
+                            .servers(List.of())),
+                "its kubelet and kube-proxy reach the API through it",
+                before));
   }
 
   private ControlPlaneAction haproxy() {

@@ -15,6 +15,7 @@ import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.role.ServerAddresses;
 import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -78,12 +79,14 @@ public final class Proxies {
     List<Step> added = new ArrayList<>();
     after.forEach((host, waits) -> {
       Step step =
-          steps.add(
-              host,
-              action,
-              "its kubelet and kube-proxy reach the API through it, and must not depend on one"
-                  + " control plane",
-              waits);
+          steps
+              .in(Phase.PROXIES)
+              .add(
+                  host,
+                  action,
+                  "its kubelet and kube-proxy reach the API through it, and must not depend on one"
+                      + " control plane",
+                  waits);
       if (!newWorkers.containsKey(host)) {
         added.add(step);
       }
@@ -106,7 +109,7 @@ public final class Proxies {
     return Outdated.mark(
         nodes,
         state,
-        steps,
+        steps.in(Phase.PROXIES),
         "their local proxies can't learn of the new control planes now; the next apply updates"
             + " those that are Ready by then",
         List.of(lastJoin));

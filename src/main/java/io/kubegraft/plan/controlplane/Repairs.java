@@ -19,6 +19,7 @@ import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -66,24 +67,32 @@ public final class Repairs {
     drifts.forEach((place, why) -> {
       switch (place) {
         case Place.Service(String host, String unit, boolean running) ->
-            add(steps, added, host, new Action.EnableService(unit, running), why);
+            add(steps, added, Phase.SERVICES, host, new Action.EnableService(unit, running), why);
         case Place.LocalProxy(String host) ->
             add(
                 steps,
                 added,
+                Phase.PROXIES,
                 host,
                 isHaproxy(host)
                     ? new ControlPlaneAction.HaproxyServers(Proxies.named(spec, state, List.of()))
                     : new ControlPlaneAction.UpdateProxy(servers()),
                 why);
         case Place.EtcdEnv(String host) ->
-            add(steps, added, host, new EtcdAction.PeerList(EtcdHosts.peerList(state)), why);
+            add(
+                steps,
+                added,
+                Phase.ETCD,
+                host,
+                new EtcdAction.PeerList(EtcdHosts.peerList(state)),
+                why);
         case Place.Kubeconfig(String host, String path) ->
             kubeconfigs.computeIfAbsent(host, _ -> new TreeMap<>()).put(path, server(host, path));
         case Place.ClusterInfo() when scope.covers(state.api().coordinator()) ->
             add(
                 steps,
                 added,
+                Phase.CONTROL_PLANES,
                 state.api().coordinator(),
                 new ControlPlaneAction.ClusterInfo("https://" + Endpoint.forJoining(spec, state)),
                 why);
@@ -95,6 +104,7 @@ public final class Repairs {
         add(
             steps,
             added,
+            Phase.PROXIES,
             host,
             new ControlPlaneAction.Kubeconfigs(servers),
             List.of("it points to no live control plane")));
@@ -103,11 +113,11 @@ public final class Repairs {
   }
 
   private static void add(
-      StepList steps, List<Step> added, String host, Action action, List<String> why) {
+      StepList steps, List<Step> added, Phase phase, String host, Action action, List<String> why) {
     if (steps.all().stream()
         .noneMatch(
             step -> step.host().equals(host) && step.action().kind().equals(action.kind()))) {
-      added.add(steps.add(host, action, String.join("; ", why), List.of()));
+      added.add(steps.in(phase).add(host, action, String.join("; ", why), List.of()));
     }
   }
 
@@ -119,7 +129,7 @@ public final class Repairs {
             .map(HostSpec::nodeName)
             .toList(),
         state,
-        steps,
+        steps.in(Phase.FINISH),
         "files there name the live control planes",
         added);
   }

@@ -23,9 +23,9 @@ public final class Backup {
 
   /// The one that new members wait for.
   static Optional<Step> beforeAdding(
-      StepList steps, ClusterSpec spec, ClusterState state, Collection<Step> checked) {
+      StepList.Section section, ClusterSpec spec, ClusterState state, Collection<Step> checked) {
     return add(
-        steps,
+        section,
         spec,
         state,
         "a backup before members are added; taken after the hosts of all new members passed their"
@@ -36,21 +36,29 @@ public final class Backup {
   /// @param state with those members alone that may be asked
   /// @return empty if the inventory has the host of none
   public static Optional<Step> add(
-      StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
-    return add(steps, spec, state, why, after, KEPT);
+      StepList.Section section,
+      ClusterSpec spec,
+      ClusterState state,
+      String why,
+      Collection<Step> after) {
+    return add(section, spec, state, why, after, KEPT);
   }
 
   /// In the middle of a change that can't be taken back: the snapshot from before it must stay,
   /// however often the run is begun again.
   public static Optional<Step> addBesideAll(
-      StepList steps, ClusterSpec spec, ClusterState state, String why, Collection<Step> after) {
-    return add(steps, spec, state, why + "; no older snapshot is deleted", after, ALL);
+      StepList.Section section,
+      ClusterSpec spec,
+      ClusterState state,
+      String why,
+      Collection<Step> after) {
+    return add(section, spec, state, why + "; no older snapshot is deleted", after, ALL);
   }
 
   /// Taken from the first by name of those that are well. Not from the leader: another one may lead
   /// at any moment, and the plan would be another.
   private static Optional<Step> add(
-      StepList steps,
+      StepList.Section section,
       ClusterSpec spec,
       ClusterState state,
       String why,
@@ -63,7 +71,7 @@ public final class Backup {
             Comparator.comparing((EtcdMember member) -> !member.health().isHealthy())
                 .thenComparing(EtcdMember::name))
         .map(source ->
-            steps.add(
+            section.add(
                 EtcdHosts.hostOf(source, spec, state).orElseThrow().name(),
                 new EtcdAction.Snapshot(
                     source.name(), EtcdHosts.clientUrl(source).orElseThrow(), FOLDER, keep),

@@ -13,6 +13,7 @@ import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -120,7 +121,7 @@ public final class EtcdLane {
       before.add(isBegun(graft) ? copied : preflight(steps, graft, voting, clients, copied));
       Optional.ofNullable(certificates.get(graft.name())).ifPresent(before::add);
     }
-    Step last = Backup.beforeAdding(steps, spec, state, before).orElseThrow();
+    Step last = Backup.beforeAdding(steps.in(Phase.ETCD), spec, state, before).orElseThrow();
     before = List.of(last);
     for (Graft graft : grafts) {
       last = member(steps, graft, adding(graft, voting, clients), before);
@@ -132,20 +133,23 @@ public final class EtcdLane {
   }
 
   private Step copy(StepList steps, Graft graft, Graft.AsMember member, Step prepare) {
-    return steps.add(
-        graft.name(),
-        new EtcdAction.CopyEtcd(
-            member.donor().name(),
-            HostIdentities.ofDonor(member.donor(), state),
-            new EtcdAddress(graft.host(), graft.facts(), member.donor(), state)
-                .identity(
-                    Optional.ofNullable(member.model().environment().get("ETCD_LISTEN_PEER_URLS"))),
-            member.name(),
-            member.peerUrl(),
-            member.clientUrl(),
-            files(member.model())),
-        "same version and settings as the other members; nothing is started yet",
-        List.of(prepare));
+    return steps
+        .in(Phase.PREPARE)
+        .add(
+            graft.name(),
+            new EtcdAction.CopyEtcd(
+                member.donor().name(),
+                HostIdentities.ofDonor(member.donor(), state),
+                new EtcdAddress(graft.host(), graft.facts(), member.donor(), state)
+                    .identity(
+                        Optional.ofNullable(
+                            member.model().environment().get("ETCD_LISTEN_PEER_URLS"))),
+                member.name(),
+                member.peerUrl(),
+                member.clientUrl(),
+                files(member.model())),
+            "same version and settings as the other members; nothing is started yet",
+            List.of(prepare));
   }
 
   /// etcd's texts are its unit, its environment and scripts; its programs go as they are.
@@ -165,11 +169,13 @@ public final class EtcdLane {
       StepList steps, Graft graft, Set<String> voting, List<String> clients, Step copied) {
     Set<String> peers = new TreeSet<>(voting);
     grafts.stream().map(Graft::name).filter(name -> !name.equals(graft.name())).forEach(peers::add);
-    return steps.add(
-        graft.name(),
-        new EtcdAction.Preflight(adding(graft, peers, clients)),
-        "finds problems before any member is added",
-        List.of(copied));
+    return steps
+        .in(Phase.ETCD)
+        .add(
+            graft.name(),
+            new EtcdAction.Preflight(adding(graft, peers, clients)),
+            "finds problems before any member is added",
+            List.of(copied));
   }
 
   /// Those that are opened anyway, as their lists of members are brought up to date.
@@ -197,23 +203,27 @@ public final class EtcdLane {
   private Step member(StepList steps, Graft graft, EtcdAction.AddLearner action, List<Step> after) {
     Graft.AsMember member = graft.member().orElseThrow();
     Step learner =
-        steps.add(
-            graft.name(),
-            action,
-            disruption("add " + member.name() + " as a learner", path.adding(member.name())),
-            switch (member.standing()) {
-              case ABSENT -> "a learner has no vote: if it fails, the quorum is unchanged";
-              case LEARNER -> "an earlier run added it as a learner; this run continues";
-              case UNSTARTED_VOTER -> "it was added earlier, with a vote, but never started";
-            },
-            after);
+        steps
+            .in(Phase.ETCD)
+            .add(
+                graft.name(),
+                action,
+                disruption("add " + member.name() + " as a learner", path.adding(member.name())),
+                switch (member.standing()) {
+                  case ABSENT -> "a learner has no vote: if it fails, the quorum is unchanged";
+                  case LEARNER -> "an earlier run added it as a learner; this run continues";
+                  case UNSTARTED_VOTER -> "it was added earlier, with a vote, but never started";
+                },
+                after);
     Optional<EtcdPath.Change> vote = path.promoting(member.name());
-    return steps.add(
-        graft.name(),
-        new EtcdAction.Promote(member.name(), member.peerUrl()),
-        disruption("promote " + member.name() + " to a voter", vote),
-        whyPromote(vote),
-        List.of(learner));
+    return steps
+        .in(Phase.ETCD)
+        .add(
+            graft.name(),
+            new EtcdAction.Promote(member.name(), member.peerUrl()),
+            disruption("promote " + member.name() + " to a voter", vote),
+            whyPromote(vote),
+            List.of(learner));
   }
 
   private static Disruption disruption(String what, Optional<EtcdPath.Change> change) {
@@ -247,26 +257,25 @@ public final class EtcdLane {
     for (String host : hosts) {
       if (scope.covers(host) && (voting.isPresent() || lacks(host, list))) {
         lists.add(
-            steps.add(
-                host,
-                new EtcdAction.PeerList(list),
-                "for administrators and later Kubespray runs; a running member does not read it",
-                voting.stream().toList()));
+            steps
+                .in(Phase.ETCD)
+                .add(
+                    host,
+                    new EtcdAction.PeerList(list),
+                    "for administrators and later Kubespray runs; a running member does not read it",
+                    voting.stream().toList()));
       }
     }
     return lists;
   }
 
-  /// Whether the list on that host, which was looked at, leaves a member out.
+  /// Whether the list on that host, which was looked at, leaves a member out. Its address counts,
+  /// too: a new member may have the name of the one that it replaces.
   private boolean lacks(String host, List<String> members) {
     return Optional.ofNullable(models.etcd().get(host))
         .flatMap(model -> Optional.ofNullable(model.environment().get("ETCD_INITIAL_CLUSTER")))
-        .map(list -> Stream.of(list.split(",")).map(EtcdLane::nameOf).collect(Collectors.toSet()))
-        .filter(listed -> members.stream().anyMatch(peer -> !listed.contains(nameOf(peer))))
+        .filter(
+            list -> !Stream.of(list.split(",")).map(String::strip).toList().containsAll(members))
         .isPresent();
-  }
-
-  private static String nameOf(String peer) {
-    return peer.split("=", 2)[0].strip();
   }
 }

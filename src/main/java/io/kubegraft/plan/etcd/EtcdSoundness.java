@@ -14,20 +14,19 @@ import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Minor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// Whether etcd is sound enough for the cluster to be changed. Unknown is not healthy. The one
 /// thing that may be unfinished is what a run of ours began: a member that has no vote yet, at the
 /// address of a host that this plan makes a member.
 public final class EtcdSoundness {
-  private static final Pattern VERSION = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})\\D?.*");
+  private static final Minor WITH_LEARNERS = new Minor(3, 4);
 
   private final ClusterSpec spec;
   private final ClusterState state;
@@ -57,7 +56,8 @@ public final class EtcdSoundness {
   /// What must hold for workers to be added: etcd serves. A member that is down keeps no worker
   /// out.
   public Optional<Refusal> serving() {
-    return QuorumRule.mayRelyOn(state.etcd()).map(this::refusal);
+    return QuorumRule.mayRelyOn(state.etcd())
+        .map(why -> refusal(why.matches("(unhealthy|unknown).*") ? why : "unhealthy: " + why));
   }
 
   /// @param why where no single member is to blame
@@ -232,11 +232,8 @@ public final class EtcdSoundness {
   /// An older etcd would take a learner for a voter at once.
   private void tooOld(List<Refusal> refusals) {
     for (EtcdMember member : state.etcd().voters()) {
-      Matcher version = VERSION.matcher(member.version());
       boolean known =
-          version.matches()
-              && (Integer.parseInt(version.group(1)) > 3
-                  || Integer.parseInt(version.group(2)) >= 4);
+          Minor.in(member.version()).filter(it -> it.compareTo(WITH_LEARNERS) >= 0).isPresent();
       if (EtcdHosts.isStartedVoter(member) && !known) {
         refusals.add(
             new Refusal(

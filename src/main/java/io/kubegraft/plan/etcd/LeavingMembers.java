@@ -9,6 +9,7 @@ import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -52,7 +53,7 @@ public final class LeavingMembers {
     if (!changes.isEmpty()) {
       before =
           Backup.add(
-                  steps,
+                  steps.in(Phase.ETCD_REMOVAL),
                   beforeAndAfter.spec(),
                   beforeAndAfter.after(),
                   "a backup before members are removed, from one that stays",
@@ -89,12 +90,14 @@ public final class LeavingMembers {
   }
 
   private static Step stop(StepList steps, RemovedHost leaver, Collection<Step> after) {
-    return steps.add(
-        leaver.host(),
-        new RemovalAction.StopControlPlane(leaver.nodeName()),
-        new Disruption.Stops("the control plane", leaver.host()),
-        "its API server asks only the etcd member that leaves; clients use the others",
-        after);
+    return steps
+        .in(Phase.ETCD_REMOVAL)
+        .add(
+            leaver.host(),
+            new RemovalAction.StopControlPlane(leaver.nodeName()),
+            new Disruption.Stops("the control plane", leaver.host()),
+            "its API server asks only the etcd member that leaves; clients use the others",
+            after);
   }
 
   private RemovedHost leaver(EtcdMember member) {
@@ -123,22 +126,26 @@ public final class LeavingMembers {
             member.peerUrls().stream().sorted().findFirst().orElse(""),
             nodeStays(leaver),
             offline);
-    return steps.add(
-        leaver.host(),
-        action,
-        new Disruption.ChangesMembership("remove " + action.called(), change.before(), then),
-        then.tolerance() == 0 && then.voters() > 1
-            ? "until the next change none of the members that are left may fail"
-            : "one member at a time, and only while the others are healthy",
-        after);
+    return steps
+        .in(Phase.ETCD_REMOVAL)
+        .add(
+            leaver.host(),
+            action,
+            new Disruption.ChangesMembership("remove " + action.called(), change.before(), then),
+            then.tolerance() == 0 && then.voters() > 1
+                ? "until the next change none of the members that are left may fail"
+                : "one member at a time, and only while the others are healthy",
+            after);
   }
 
   private Step clean(StepList steps, RemovedHost leaver, Collection<Step> after) {
-    return steps.add(
-        leaver.host(),
-        new RemovalAction.CleanMember(nodeStays(leaver)),
-        "no member any more; its data and keys must not stay on the host",
-        after);
+    return steps
+        .in(Phase.ETCD_REMOVAL)
+        .add(
+            leaver.host(),
+            new RemovalAction.CleanMember(nodeStays(leaver)),
+            "no member any more; its data and keys must not stay on the host",
+            after);
   }
 
   private boolean nodeStays(RemovedHost leaver) {
@@ -156,11 +163,13 @@ public final class LeavingMembers {
         .map(HostSpec::name)
         .filter(host -> needsList(host, changed))
         .map(host ->
-            steps.add(
-                host,
-                action,
-                "for administrators and later Kubespray runs; a running member does not read it",
-                after))
+            steps
+                .in(Phase.ETCD_REMOVAL)
+                .add(
+                    host,
+                    action,
+                    "for administrators and later Kubespray runs; a running member does not read it",
+                    after))
         .toList();
   }
 

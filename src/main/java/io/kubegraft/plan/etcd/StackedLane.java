@@ -10,6 +10,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -67,23 +68,29 @@ public final class StackedLane {
       EtcdHosts.memberAt(graft.host(), state)
           .ifPresent(member ->
               taken.add(
-                  steps.add(
-                      graft.name(),
-                      new EtcdAction.TakeBack(member.peerUrls().getFirst()),
-                      "an earlier join left it; it never had a vote",
-                      List.of(StepList.of(filled, graft.name())))));
+                  steps
+                      .in(Phase.ETCD)
+                      .add(
+                          graft.name(),
+                          new EtcdAction.TakeBack(member.peerUrls().getFirst()),
+                          "an earlier join left it; it never had a vote",
+                          List.of(StepList.of(filled, graft.name())))));
     }
     for (Graft graft : grafts) {
       List<Step> after = new ArrayList<>(taken);
       after.add(StepList.of(filled, graft.name()));
       before.add(
-          steps.add(
-              graft.name(),
-              new EtcdAction.Preflight(adding(graft)),
-              "finds problems before any member is added",
-              after));
+          steps
+              .in(Phase.ETCD)
+              .add(
+                  graft.name(),
+                  new EtcdAction.Preflight(adding(graft)),
+                  "finds problems before any member is added",
+                  after));
     }
-    return Backup.beforeAdding(steps, spec, state, before).map(List::of).orElse(before);
+    return Backup.beforeAdding(steps.in(Phase.ETCD), spec, state, before)
+        .map(List::of)
+        .orElse(before);
   }
 
   private EtcdAction.AddLearner adding(Graft graft) {

@@ -12,6 +12,7 @@ import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
@@ -98,39 +99,45 @@ public final class LeavingNodes {
       for (RemovedHost leaver : nodes) {
         emptied.put(
             leaver.host(),
-            steps.add(
-                leaver.host(),
-                new RemovalAction.ForgetNode(leaver.nodeName(), leaver.isControlPlane()),
-                "pods on a dead host can't be evicted; they are created again when its node is"
-                    + " gone",
-                List.of()));
+            steps
+                .in(Phase.DRAIN)
+                .add(
+                    leaver.host(),
+                    new RemovalAction.ForgetNode(leaver.nodeName(), leaver.isControlPlane()),
+                    "pods on a dead host can't be evicted; they are created again when its node is"
+                        + " gone",
+                    List.of()));
       }
       return emptied;
     }
     List<Step> cordoned = new ArrayList<>();
     for (RemovedHost leaver : nodes) {
       cordoned.add(
-          steps.add(
-              leaver.host(),
-              new RemovalAction.Cordon(leaver.nodeName(), volumes.on(leaver.nodeName())),
-              nodes.size() == 1
-                  ? "its pods must not come back"
-                  : "all are cordoned first: pods must not move to a node that is removed, too",
-              List.of()));
+          steps
+              .in(Phase.CORDON)
+              .add(
+                  leaver.host(),
+                  new RemovalAction.Cordon(leaver.nodeName(), volumes.on(leaver.nodeName())),
+                  nodes.size() == 1
+                      ? "its pods must not come back"
+                      : "all are cordoned first: pods must not move to a node that is removed, too",
+                  List.of()));
     }
     for (RemovedHost leaver : nodes) {
       List<PodInfo> pods = Evictions.leaving(occupancy.on(leaver.nodeName()));
       emptied.put(
           leaver.host(),
-          steps.add(
-              leaver.host(),
-              new RemovalAction.Drain(leaver.nodeName(), leavers.eviction()),
-              pods.isEmpty()
-                  ? Disruption.none()
-                  : new Disruption.Evicts(PodInfo.workloads(pods), leaver.host()),
-              "controllers create the pods again on other nodes; PodDisruptionBudgets are"
-                  + " respected",
-              cordoned));
+          steps
+              .in(Phase.DRAIN)
+              .add(
+                  leaver.host(),
+                  new RemovalAction.Drain(leaver.nodeName(), leavers.eviction()),
+                  pods.isEmpty()
+                      ? Disruption.none()
+                      : new Disruption.Evicts(PodInfo.workloads(pods), leaver.host()),
+                  "controllers create the pods again on other nodes; PodDisruptionBudgets are"
+                      + " respected",
+                  cordoned));
     }
     return emptied;
   }
@@ -142,27 +149,33 @@ public final class LeavingNodes {
       if (leaver.node().isPresent()) {
         deleted.put(
             leaver.host(),
-            steps.add(
-                leaver.host(),
-                new RemovalAction.DeleteNode(
-                    leaver.nodeName(), leaver.isControlPlane(), state.settings().caFingerprint()),
-                // Where etcd is beside it, it was stopped before its member left.
-                leaver.isControlPlane() && EtcdHosts.isExternal(state)
-                    ? new Disruption.Stops("the control plane", leaver.host())
-                    : Disruption.none(),
-                "a running kubelet would register the node again",
-                of(after, leaver)));
+            steps
+                .in(Phase.DELETE)
+                .add(
+                    leaver.host(),
+                    new RemovalAction.DeleteNode(
+                        leaver.nodeName(),
+                        leaver.isControlPlane(),
+                        state.settings().caFingerprint()),
+                    // Where etcd is beside it, it was stopped before its member left.
+                    leaver.isControlPlane() && EtcdHosts.isExternal(state)
+                        ? new Disruption.Stops("the control plane", leaver.host())
+                        : Disruption.none(),
+                    "a running kubelet would register the node again",
+                    of(after, leaver)));
       }
     }
     for (RemovedHost leaver : going) {
       if (leaver.node().isPresent() || hasLeftovers(leaver)) {
-        steps.add(
-            leaver.host(),
-            new RemovalAction.CleanHost(leaver.nodeName(), state.settings().caFingerprint()),
-            "the host can then join a cluster again",
-            Optional.ofNullable(deleted.get(leaver.host()))
-                .map(List::of)
-                .orElseGet(() -> List.copyOf(of(after, leaver))));
+        steps
+            .in(Phase.CLEAN)
+            .add(
+                leaver.host(),
+                new RemovalAction.CleanHost(leaver.nodeName(), state.settings().caFingerprint()),
+                "the host can then join a cluster again",
+                Optional.ofNullable(deleted.get(leaver.host()))
+                    .map(List::of)
+                    .orElseGet(() -> List.copyOf(of(after, leaver))));
       }
     }
   }

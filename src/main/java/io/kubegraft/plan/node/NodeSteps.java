@@ -22,6 +22,7 @@ import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -95,42 +96,46 @@ public final class NodeSteps {
     return packages.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            steps.add(
-                host.name(),
-                new Action.InstallPackages(
-                    packages,
-                    installed().filter(OwnedPackage::held).map(OwnedPackage::name).toList()),
-                "the donor has these packages installed",
-                List.of(prepare)));
+            steps
+                .in(Phase.PREPARE)
+                .add(
+                    host.name(),
+                    new Action.InstallPackages(
+                        packages,
+                        installed().filter(OwnedPackage::held).map(OwnedPackage::name).toList()),
+                    "the donor has these packages installed",
+                    List.of(prepare)));
   }
 
   public Step files(StepList steps, Step before) {
-    return steps.add(
-        host.name(),
-        new Action.CopyNodeFiles(
-            donor.name(),
-            node.from(),
-            node.to(),
-            node.labels(),
-            node.taints(),
-            Stream.concat(
-                    NodeFile.planned(model).stream(),
-                    made().stream()
-                        .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
-                        .map(MadeFile::planned))
-                .toList(),
-            hostsLines(),
-            first.isPresent(),
-            made(),
-            installed().flatMap(it -> it.files().stream()).toList(),
-            host.setup().files()),
-        (first.isPresent() ? "there is no Ready worker; " : "")
-            + donor.name()
-            + " is a Ready "
-            + (node.controlPlane() || first.isPresent() ? "control plane" : "worker")
-            + " with the same architecture"
-            + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
-        List.of(before));
+    return steps
+        .in(Phase.PREPARE)
+        .add(
+            host.name(),
+            new Action.CopyNodeFiles(
+                donor.name(),
+                node.from(),
+                node.to(),
+                node.labels(),
+                node.taints(),
+                Stream.concat(
+                        NodeFile.planned(model).stream(),
+                        made().stream()
+                            .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
+                            .map(MadeFile::planned))
+                    .toList(),
+                hostsLines(),
+                first.isPresent(),
+                made(),
+                installed().flatMap(it -> it.files().stream()).toList(),
+                host.setup().files()),
+            (first.isPresent() ? "there is no Ready worker; " : "")
+                + donor.name()
+                + " is a Ready "
+                + (node.controlPlane() || first.isPresent() ? "control plane" : "worker")
+                + " with the same architecture"
+                + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
+            List.of(before));
   }
 
   /// A name of the API leads where `BalancerNames` says, also if a registry has the same name.
@@ -182,11 +187,13 @@ public final class NodeSteps {
   }
 
   public Step runtime(StepList steps, Step files) {
-    return steps.add(
-        host.name(),
-        new Action.StartRuntime(model.runtimeUnit()),
-        "the kubelet needs it to start pods",
-        List.of(files));
+    return steps
+        .in(Phase.PREPARE)
+        .add(
+            host.name(),
+            new Action.StartRuntime(model.runtimeUnit()),
+            "the kubelet needs it to start pods",
+            List.of(files));
   }
 
   public Optional<Step> images(StepList steps, Step runtime) {
@@ -194,63 +201,71 @@ public final class NodeSteps {
     return images.none()
         ? Optional.empty()
         : Optional.of(
-            steps.add(
-                host.name(),
-                new Action.LoadImages(
-                    donor.name(),
-                    "linux/" + facts.architecture(),
-                    images.needed(),
-                    images.useful(),
-                    images.notLent()),
-                (node.controlPlane()
-                        ? "the control plane and the node's first pods need them"
-                        : "the node's first pods need them")
-                    + (images.notLent().isEmpty() ? "; no registry is needed" : ""),
-                List.of(runtime)));
+            steps
+                .in(Phase.PREPARE)
+                .add(
+                    host.name(),
+                    new Action.LoadImages(
+                        donor.name(),
+                        "linux/" + facts.architecture(),
+                        images.needed(),
+                        images.useful(),
+                        images.notLent()),
+                    (node.controlPlane()
+                            ? "the control plane and the node's first pods need them"
+                            : "the node's first pods need them")
+                        + (images.notLent().isEmpty() ? "; no registry is needed" : ""),
+                    List.of(runtime)));
   }
 
   public Step joinAsWorker(StepList steps, Step before) {
-    return steps.add(
-        host.name(),
-        new Action.Join(
-            state.api().coordinator(),
-            donor.name(),
-            host.nodeName(),
-            Endpoint.forJoining(spec, state),
-            state.settings().caPin(),
-            node.ignored(state),
-            node.labels(),
-            node.taints()),
-        "the token expires after some minutes; the cluster's CA is verified",
-        List.of(before));
+    return steps
+        .in(Phase.WORKERS)
+        .add(
+            host.name(),
+            new Action.Join(
+                state.api().coordinator(),
+                donor.name(),
+                host.nodeName(),
+                Endpoint.forJoining(spec, state),
+                state.settings().caPin(),
+                node.ignored(state),
+                node.labels(),
+                node.taints()),
+            "the token expires after some minutes; the cluster's CA is verified",
+            List.of(before));
   }
 
-  public Step kubelet(StepList steps, Collection<Step> after) {
+  public Step kubelet(StepList steps, Phase phase, Collection<Step> after) {
     List<String> own = BalancerNames.own(model, state);
     Collection<Step> before =
         own.isEmpty()
             ? after
             : List.of(
-                steps.add(
-                    host.name(),
-                    new Action.OwnName(own, HostPort.port(Endpoint.coordinator(spec, state))),
-                    "as on "
-                        + donor.name()
-                        + "; until it had joined, the name led to another host's API server",
-                    after));
+                steps
+                    .in(phase)
+                    .add(
+                        host.name(),
+                        new Action.OwnName(own, HostPort.port(Endpoint.coordinator(spec, state))),
+                        "as on "
+                            + donor.name()
+                            + "; until it had joined, the name led to another host's API server",
+                        after));
     String server = first.isPresent() ? model.kubeletServer() : node.own(model.kubeletServer());
-    return steps.add(
-        host.name(),
-        new Action.FollowSiblings(server, node.labels(), node.taints()),
-        "kubeadm join points it to one control plane; "
-            + (first.isPresent()
-                ? "workers of this cluster use this address"
-                : "on "
-                    + donor.name()
-                    + (model.kubeletServer().equals(server)
-                        ? " it uses this address"
-                        : " it uses the node's own API server")),
-        before);
+    return steps
+        .in(phase)
+        .add(
+            host.name(),
+            new Action.FollowSiblings(server, node.labels(), node.taints()),
+            "kubeadm join points it to one control plane; "
+                + (first.isPresent()
+                    ? "workers of this cluster use this address"
+                    : "on "
+                        + donor.name()
+                        + (model.kubeletServer().equals(server)
+                            ? " it uses this address"
+                            : " it uses the node's own API server")),
+            before);
   }
 
   /// What is done to the host last; nothing where the donor shows none of it.
@@ -262,22 +277,24 @@ public final class NodeSteps {
         node.controlPlane() && donors.files().getOrDefault(ROOTS_KUBECONFIG, false);
     return resolver || kubeconfig
         ? Optional.of(
-            steps.add(
-                host.name(),
-                new Action.Finish(
-                    donor.name(),
-                    host.nodeName(),
-                    dns.writesResolvConf(),
-                    kubeconfig,
-                    dns.clients(),
-                    Optional.of("kubernetes.default.svc." + state.settings().dnsDomain())
-                        .filter(_ -> dns.resolvesServices()),
-                    resolver ? trial(by) : NodeTrial.SKIPPED),
-                resolver
-                    ? "the host can then resolve the cluster's names; written once the cluster's"
-                        + " DNS answers there"
-                    : "kubectl then works for root, as on the other control planes",
-                List.of(kubelet)))
+            steps
+                .in(Phase.FINISH)
+                .add(
+                    host.name(),
+                    new Action.Finish(
+                        donor.name(),
+                        host.nodeName(),
+                        dns.writesResolvConf(),
+                        kubeconfig,
+                        dns.clients(),
+                        Optional.of("kubernetes.default.svc." + state.settings().dnsDomain())
+                            .filter(_ -> dns.resolvesServices()),
+                        resolver ? trial(by) : NodeTrial.SKIPPED),
+                    resolver
+                        ? "the host can then resolve the cluster's names; written once the cluster's"
+                            + " DNS answers there"
+                        : "kubectl then works for root, as on the other control planes",
+                    List.of(kubelet)))
         : Optional.empty();
   }
 
@@ -329,26 +346,28 @@ public final class NodeSteps {
     Set<String> accepted = by.daemonSets();
     List<String> broken = BrokenDaemonSets.everywhere(state);
     List<String> names = daemonSets.stream().map(DaemonSet::fullName).toList();
-    return steps.add(
-        host.name(),
-        new Action.VerifyNode(
-            host.nodeName(),
-            node.labels(),
-            node.taints(),
-            names.stream()
-                .filter(name -> !broken.contains(name) && !accepted.contains(name))
-                .toList(),
-            names.stream().filter(broken::contains).toList(),
-            names.stream()
-                .filter(name -> !broken.contains(name) && accepted.contains(name))
-                .toList(),
-            state.node(donor.nodeName()).map(Node::taints).orElse(List.of()).stream()
-                .filter(taint -> !Node.isOfCondition(taint))
-                .toList(),
-            trial(by)),
-        "the node is complete only when its DaemonSet pods run"
-            + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its siblings do"),
-        after);
+    return steps
+        .in(Phase.FINISH)
+        .add(
+            host.name(),
+            new Action.VerifyNode(
+                host.nodeName(),
+                node.labels(),
+                node.taints(),
+                names.stream()
+                    .filter(name -> !broken.contains(name) && !accepted.contains(name))
+                    .toList(),
+                names.stream().filter(broken::contains).toList(),
+                names.stream()
+                    .filter(name -> !broken.contains(name) && accepted.contains(name))
+                    .toList(),
+                state.node(donor.nodeName()).map(Node::taints).orElse(List.of()).stream()
+                    .filter(taint -> !Node.isOfCondition(taint))
+                    .toList(),
+                trial(by)),
+            "the node is complete only when its DaemonSet pods run"
+                + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its siblings do"),
+            after);
   }
 
   private NodeTrial trial(Scope.Accepted by) {
@@ -368,13 +387,15 @@ public final class NodeSteps {
     Set<String> names = new LinkedHashSet<>(node.to().names());
     names.add(facts.hostname());
     return Optional.of(
-        steps.add(
-            host.name(),
-            new Action.RequestServing(
-                host.nodeName(), List.copyOf(names), List.copyOf(addresses), approve),
-            "kubelets of this cluster use serverTLSBootstrap: without this certificate kubectl"
-                + " logs and exec fail for this node",
-            after));
+        steps
+            .in(Phase.FINISH)
+            .add(
+                host.name(),
+                new Action.RequestServing(
+                    host.nodeName(), List.copyOf(names), List.copyOf(addresses), approve),
+                "kubelets of this cluster use serverTLSBootstrap: without this certificate kubectl"
+                    + " logs and exec fail for this node",
+                after));
   }
 
   /// The labels that the node will have, those included that every kubelet sets, and those by which

@@ -7,16 +7,15 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Minor;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// What versions may stand beside each other: Kubernetes' own policy for skew, and kubeadm's files.
 ///
 /// A kubelet is never newer than an API server, and up to three minor versions older (two before
 /// 1.28). Control planes are within one minor release of each other.
 public final class Versions {
-  private static final Pattern VERSION = Pattern.compile("v?(\\d{1,3})\\.(\\d{1,3})\\D?.*");
+
   private static final int WIDER_SKEW = 28;
   private static final int OLDEST_RUN = 20;
   private static final int NEWEST_RUN = 37;
@@ -89,7 +88,7 @@ public final class Versions {
       HostSpec host, HostSpec donor, NodeModel model, ClusterState state) {
     String kubeadm = model.kubelet().kubeadm();
     String config = state.settings().configApiVersion();
-    return Release.of(kubeadm)
+    return Minor.in(kubeadm)
         .filter(its -> its.major() == 1)
         .filter(its -> KubeadmApi.of(config).map(api -> its.minor() < since(api)).orElse(false))
         .map(_ ->
@@ -116,8 +115,8 @@ public final class Versions {
   }
 
   private static Optional<String> kubeletAgainst(String server, String kubelet) {
-    Optional<Release> serving = Release.of(server);
-    Optional<Release> joining = Release.of(kubelet);
+    Optional<Minor> serving = Minor.in(server);
+    Optional<Minor> joining = Minor.in(kubelet);
     if (serving.isEmpty() || joining.isEmpty()) {
       return Optional.empty();
     }
@@ -135,8 +134,8 @@ public final class Versions {
   }
 
   private static boolean areNeighbours(String one, String other) {
-    Optional<Release> left = Release.of(one);
-    Optional<Release> right = Release.of(other);
+    Optional<Minor> left = Minor.in(one);
+    Optional<Minor> right = Minor.in(other);
     return left.isEmpty()
         || right.isEmpty()
         || (left.get().major() == right.get().major()
@@ -145,7 +144,7 @@ public final class Versions {
 
   /// Told of a cluster older or newer than any with which this was run.
   public static Optional<String> note(ClusterState state) {
-    return Release.of(state.api().version())
+    return Minor.in(state.api().version())
         .filter(it -> it.major() != 1 || it.minor() < OLDEST_RUN || it.minor() > NEWEST_RUN)
         .map(_ ->
             "the cluster runs Kubernetes "
@@ -153,15 +152,5 @@ public final class Versions {
                 + "; kubegraft was tested with "
                 + RUN
                 + "; no problem with this version is known");
-  }
-
-  private record Release(int major, int minor) {
-    static Optional<Release> of(String version) {
-      Matcher matcher = VERSION.matcher(version);
-      return matcher.matches()
-          ? Optional.of(
-              new Release(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2))))
-          : Optional.empty();
-    }
   }
 }

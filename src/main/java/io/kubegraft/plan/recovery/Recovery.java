@@ -4,6 +4,7 @@ import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Which way is open for a cluster whose etcd has lost its quorum for good.
@@ -436,5 +438,10 @@ public record Recovery(
   /// For whoever judges how many it takes.
   static int quorum(int voters) {
     return EtcdState.quorum(voters);
+  }
+
+  /// @param survey that it was made from
+  public Plan plan(EtcdSurvey survey) {
+    return new Plan(steps(), refusals(), List.of(), notes(), new TreeSet<>(survey.read().keySet()));
   }
 }

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Sizes;
@@ -35,44 +36,50 @@ final class RecoverySteps {
 
   List<Step> alone() {
     Step copied =
-        steps.add(
-            home,
-            new RecoveryAction.CopyData(member.folder()),
-            "the copy stays as it is, whatever happens",
-            List.of());
+        steps
+            .in(Phase.ETCD)
+            .add(
+                home,
+                new RecoveryAction.CopyData(member.folder()),
+                "the copy stays as it is, whatever happens",
+                List.of());
     List<Step> before = standAside(List.of(copied));
     Step alone =
-        steps.add(
-            home,
-            new RecoveryAction.BecomeAlone(
-                member.name(),
-                member.peerUrl(),
-                member.clientUrl(),
-                member.folder(),
-                survey
-                    .on(home)
-                    .flatMap(EtcdRemains::data)
-                    .flatMap(EtcdRemains.Data::revision)
-                    .orElse(0L)),
-            "it has the newest data of all members that can be reached; with one member its own"
-                + " vote is the quorum",
-            before);
+        steps
+            .in(Phase.ETCD)
+            .add(
+                home,
+                new RecoveryAction.BecomeAlone(
+                    member.name(),
+                    member.peerUrl(),
+                    member.clientUrl(),
+                    member.folder(),
+                    survey
+                        .on(home)
+                        .flatMap(EtcdRemains::data)
+                        .flatMap(EtcdRemains.Data::revision)
+                        .orElse(0L)),
+                "it has the newest data of all members that can be reached; with one member its own"
+                    + " vote is the quorum",
+                before);
     return follow(List.of(alone), false);
   }
 
   List<Step> restored(EtcdRemains.Snapshot snapshot) {
     Step restored =
-        steps.add(
-            home,
-            new RecoveryAction.RestoreSnapshot(
-                member.name(),
-                member.peerUrl(),
-                member.clientUrl(),
-                member.folder(),
-                snapshot.path(),
-                snapshot.revision().orElse(0L)),
-            "no member's data are left, and it is the newest snapshot that is in order",
-            standAside(List.of()));
+        steps
+            .in(Phase.ETCD)
+            .add(
+                home,
+                new RecoveryAction.RestoreSnapshot(
+                    member.name(),
+                    member.peerUrl(),
+                    member.clientUrl(),
+                    member.folder(),
+                    snapshot.path(),
+                    snapshot.revision().orElse(0L)),
+                "no member's data are left, and it is the newest snapshot that is in order",
+                standAside(List.of()));
     return follow(List.of(restored), true);
   }
 
@@ -84,11 +91,13 @@ final class RecoverySteps {
         .forEach((host, remains) -> {
           if (!host.equals(home) && remains.member().isPresent()) {
             all.add(
-                steps.add(
-                    host,
-                    new RecoveryAction.StandAside(remains.member().orElseThrow().folder()),
-                    "members of the old cluster must not find each other again",
-                    after));
+                steps
+                    .in(Phase.ETCD)
+                    .add(
+                        host,
+                        new RecoveryAction.StandAside(remains.member().orElseThrow().folder()),
+                        "members of the old cluster must not find each other again",
+                        after));
           }
         });
     return all;
@@ -103,20 +112,25 @@ final class RecoverySteps {
       List<String> asks = entry.getValue().apiServerAsks();
       if (entry.getValue().isStacked()) {
         if (entry.getKey().equals(home) && !after.isEmpty()) {
-          steps.add(
-              home,
-              new RecoveryAction.Follow(nodeName(home), asks, anew),
-              new Disruption.Restarts("kube-apiserver", home),
-              "it must serve again before anything else is done",
-              after);
+          steps
+              .in(Phase.API_SERVERS)
+              .add(
+                  home,
+                  new RecoveryAction.Follow(nodeName(home), asks, anew),
+                  new Disruption.Restarts("kube-apiserver", home),
+                  "it must serve again before anything else is done",
+                  after);
         }
       } else if (!asks.isEmpty() && (!after.isEmpty() || !isSame(asks))) {
-        steps.add(
-            entry.getKey(),
-            new RecoveryAction.Follow(nodeName(entry.getKey()), List.of(member.clientUrl()), anew),
-            new Disruption.Restarts("kube-apiserver", entry.getKey()),
-            "it still asks members of the old cluster",
-            after);
+        steps
+            .in(Phase.API_SERVERS)
+            .add(
+                entry.getKey(),
+                new RecoveryAction.Follow(
+                    nodeName(entry.getKey()), List.of(member.clientUrl()), anew),
+                new Disruption.Restarts("kube-apiserver", entry.getKey()),
+                "it still asks members of the old cluster",
+                after);
       }
     }
     return steps.all();

@@ -66,7 +66,7 @@ public record BeforeAndAfter(
                     .map(server -> asking(server, going))
                     .toList()),
             state.settings(),
-            state.etcd().without(members),
+            state.etcd().afterRemovalOf(members),
             state.nodes().stream().filter(node -> !nodes.contains(node.name())).toList(),
             state.daemonSets(),
             state.hosts());

@@ -22,21 +22,29 @@ public final class Outdated {
 
   /// Marks those that are not marked yet; empty if there are none.
   public static Optional<Step> mark(
-      List<String> names, ClusterState state, StepList steps, String why, Collection<Step> after) {
-    return change(names, true, state, steps, why, after);
+      List<String> names,
+      ClusterState state,
+      StepList.Section section,
+      String why,
+      Collection<Step> after) {
+    return change(names, true, state, section, why, after);
   }
 
   /// Takes the mark from those that have it; empty if there are none.
   public static Optional<Step> unmark(
-      List<String> names, ClusterState state, StepList steps, String why, Collection<Step> after) {
-    return change(names, false, state, steps, why, after);
+      List<String> names,
+      ClusterState state,
+      StepList.Section section,
+      String why,
+      Collection<Step> after) {
+    return change(names, false, state, section, why, after);
   }
 
   private static Optional<Step> change(
       List<String> names,
       boolean outdated,
       ClusterState state,
-      StepList steps,
+      StepList.Section section,
       String why,
       Collection<Step> after) {
     List<String> nodes =
@@ -47,7 +55,7 @@ public final class Outdated {
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            steps.add(
+            section.add(
                 state.api().coordinator(),
                 new ControlPlaneAction.MarkOutdated(nodes, outdated),
                 why,

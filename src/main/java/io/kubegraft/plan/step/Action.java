@@ -1,5 +1,14 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.BY_THE_COORDINATOR;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.COPIES;
+import static io.kubegraft.plan.step.Handling.Lane.JOINS;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+
 import io.kubegraft.cluster.DnsClient;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
@@ -31,59 +40,14 @@ public sealed interface Action
         RecoveryAction,
         RemovalAction,
         UpgradeAction {
-  /// One word for ids and events.
-  String kind();
+  Handling handling();
+
+  default String kind() {
+    return handling().kind();
+  }
 
   /// What it does, whole, in one line.
   String inWords();
-
-  /// What it does, without what {@link #details} lists. Whether the host serves without it, as it
-  /// did before: the step only brings it up to date with what has changed elsewhere.
-  default boolean bringsUpToDate() {
-    return switch (this) {
-      case EtcdAction.PeerList _,
-          ControlPlaneAction.UpdateApiServer _,
-          ControlPlaneAction.UpdateProxy _,
-          ControlPlaneAction.KubeadmConfig _,
-          ControlPlaneAction.ClusterInfo _,
-          ControlPlaneAction.Kubeconfigs _,
-          ControlPlaneAction.NameApiServer _,
-          ControlPlaneAction.Balancer _,
-          ControlPlaneAction.FollowEndpoint _,
-          ControlPlaneAction.KubeProxy _,
-          ControlPlaneAction.HaproxyServers _,
-          ControlPlaneAction.KeepalivedPeers _,
-          EtcdAction.Snapshot _,
-          ControlPlaneAction.MarkOutdated _,
-          EnableService _,
-          OwnName _,
-          AddLocalProxy _,
-          RequestServing _ ->
-          true;
-      case Prepare _,
-          InstallPackages _,
-          CopyNodeFiles _,
-          StartRuntime _,
-          LoadImages _,
-          Join _,
-          FollowSiblings _,
-          Finish _,
-          VerifyNode _,
-          EtcdAction.Certificates _,
-          EtcdAction.CopyEtcd _,
-          EtcdAction.Preflight _,
-          EtcdAction.AddLearner _,
-          EtcdAction.Promote _,
-          EtcdAction.TakeBack _,
-          ControlPlaneAction.CopyShared _,
-          ControlPlaneAction.JoinControlPlane _,
-          ControlPlaneAction.ShareAddress _,
-          RecoveryAction _,
-          RemovalAction _,
-          UpgradeAction _ ->
-          false;
-    };
-  }
 
   /// Whether, if it fails in this way, only its own host is set aside: those that wait for their
   /// turn after it go on.
@@ -99,6 +63,7 @@ public sealed interface Action
     return false;
   }
 
+  /// What it does, without what {@link #details} lists.
   default String headline() {
     return inWords();
   }
@@ -134,8 +99,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "prepare";
+    public Handling handling() {
+      return new Handling(
+          "prepare", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -172,8 +138,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "packages";
+    public Handling handling() {
+      return new Handling(
+          "packages", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -243,8 +210,8 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "files";
+    public Handling handling() {
+      return new Handling("files", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -278,8 +245,9 @@ public sealed interface Action
   /// Enables and starts the container runtime.
   record StartRuntime(String unit) implements Action {
     @Override
-    public String kind() {
-      return "runtime";
+    public Handling handling() {
+      return new Handling(
+          "runtime", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -311,8 +279,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "images";
+    public Handling handling() {
+      return new Handling("images", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST)
+          .usually(20);
     }
 
     @Override
@@ -371,8 +340,8 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "join";
+    public Handling handling() {
+      return new Handling("join", JOINS, BY_THE_COORDINATOR, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -423,8 +392,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "kubelet";
+    public Handling handling() {
+      return new Handling(
+          "kubelet", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -487,8 +457,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "finish";
+    public Handling handling() {
+      return new Handling(
+          "finish", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -537,8 +508,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "verify";
+    public Handling handling() {
+      return new Handling(
+          "verify", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -586,8 +558,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "own-name";
+    public Handling handling() {
+      return new Handling(
+          "own-name", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -614,8 +587,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "local-proxy";
+    public Handling handling() {
+      return new Handling(
+          "local-proxy", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -629,8 +603,9 @@ public sealed interface Action
   /// @param running whether it runs already
   record EnableService(String unit, boolean running) implements Action {
     @Override
-    public String kind() {
-      return "service";
+    public Handling handling() {
+      return new Handling(
+          "service", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -652,8 +627,9 @@ public sealed interface Action
     }
 
     @Override
-    public String kind() {
-      return "serving-certificate";
+    public Handling handling() {
+      return new Handling(
+          "serving-certificate", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
     }
 
     @Override

@@ -1,5 +1,11 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS_WITH_PATIENCE;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.OPEN;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companion;
 
@@ -13,11 +19,6 @@ public sealed interface CompanionAction extends UpgradeAction {
 
   /// Where the host has the new one: the path of a file, or the name of an image.
   String source();
-
-  @Override
-  default String kind() {
-    return "new-" + companion();
-  }
 
   /// The way on where one can't go along.
   static Next keep(Companion companion) {
@@ -35,6 +36,17 @@ public sealed interface CompanionAction extends UpgradeAction {
     }
 
     @Override
+    public Handling handling() {
+      return new Handling(
+              "new-etcd",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(20);
+    }
+
+    @Override
     public String inWords() {
       return "restart etcd as " + to + "; the old one comes back if it does not start";
     }
@@ -44,6 +56,13 @@ public sealed interface CompanionAction extends UpgradeAction {
     @Override
     public Companion companion() {
       return Companion.CONTAINERD;
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+              "new-containerd", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(5);
     }
 
     @Override
@@ -64,6 +83,17 @@ public sealed interface CompanionAction extends UpgradeAction {
     }
 
     @Override
+    public Handling handling() {
+      return new Handling(
+              "new-runc",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(1);
+    }
+
+    @Override
     public boolean takesTurn(boolean ofSameHost) {
       return !ofSameHost;
     }
@@ -79,6 +109,17 @@ public sealed interface CompanionAction extends UpgradeAction {
     @Override
     public Companion companion() {
       return Companion.COREDNS;
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+              "new-coredns",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(10);
     }
 
     @Override

@@ -1,5 +1,15 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.ALWAYS;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_WITHOUT_JOINS;
+import static io.kubegraft.plan.step.Handling.Lane.PROXIES;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,8 +45,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "kubeadm-config";
+    public Handling handling() {
+      return new Handling(
+          "kubeadm-config", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -71,8 +82,9 @@ public sealed interface ControlPlaneAction extends Action {
   /// @param server URL
   record ClusterInfo(String server) implements ControlPlaneAction {
     @Override
-    public String kind() {
-      return "cluster-info";
+    public Handling handling() {
+      return new Handling(
+          "cluster-info", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -90,8 +102,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "kubeconfigs";
+    public Handling handling() {
+      return new Handling(
+          "kubeconfigs", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -122,8 +135,13 @@ public sealed interface ControlPlaneAction extends Action {
   record Balancer(boolean in, String nodeName, String server, String command)
       implements ControlPlaneAction {
     @Override
-    public String kind() {
-      return in ? "balancer-in" : "balancer-out";
+    public Handling handling() {
+      return new Handling(
+          in ? "balancer-in" : "balancer-out",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST);
     }
 
     @Override
@@ -142,8 +160,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "certificate";
+    public Handling handling() {
+      return new Handling(
+          "certificate", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -170,8 +189,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "endpoint";
+    public Handling handling() {
+      return new Handling(
+          "endpoint", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -195,8 +215,9 @@ public sealed interface ControlPlaneAction extends Action {
   /// @param server URL
   record KubeProxy(String server) implements ControlPlaneAction {
     @Override
-    public String kind() {
-      return "kube-proxy";
+    public Handling handling() {
+      return new Handling(
+          "kube-proxy", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -218,8 +239,8 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "shared";
+    public Handling handling() {
+      return new Handling("shared", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -282,8 +303,8 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "join";
+    public Handling handling() {
+      return new Handling("join", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -370,8 +391,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "apiserver";
+    public Handling handling() {
+      return new Handling(
+          "apiserver", ALONE_WITHOUT_JOINS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -398,8 +420,13 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return outdated ? "mark" : "unmark";
+    public Handling handling() {
+      return new Handling(
+          outdated ? "mark" : "unmark",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST);
     }
 
     @Override
@@ -425,8 +452,8 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "proxy";
+    public Handling handling() {
+      return new Handling("proxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -464,8 +491,8 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "haproxy";
+    public Handling handling() {
+      return new Handling("haproxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -492,8 +519,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "keepalived";
+    public Handling handling() {
+      return new Handling(
+          "keepalived", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override
@@ -544,8 +572,9 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "share-address";
+    public Handling handling() {
+      return new Handling(
+          "share-address", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override

@@ -1,5 +1,12 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ETCD_COPIES;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +26,10 @@ public sealed interface EtcdAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "snapshot";
+    public Handling handling() {
+      return new Handling(
+              "snapshot", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST)
+          .usually(1);
     }
 
     @Override
@@ -56,8 +65,9 @@ public sealed interface EtcdAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "etcd-certificates";
+    public Handling handling() {
+      return new Handling(
+          "etcd-certificates", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -108,8 +118,8 @@ public sealed interface EtcdAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "etcd-files";
+    public Handling handling() {
+      return new Handling("etcd-files", ETCD_COPIES, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -141,8 +151,9 @@ public sealed interface EtcdAction extends Action {
   /// @param adding what it is asked for; here with the hosts of all who are to be members, too
   record Preflight(AddLearner adding) implements EtcdAction {
     @Override
-    public String kind() {
-      return "etcd-preflight";
+    public Handling handling() {
+      return new Handling(
+          "etcd-preflight", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -173,8 +184,9 @@ public sealed interface EtcdAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "learner";
+    public Handling handling() {
+      return new Handling(
+          "learner", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -196,8 +208,9 @@ public sealed interface EtcdAction extends Action {
   /// Makes a learner that has caught up a voter, and waits until all members agree.
   record Promote(String name, String peerUrl) implements EtcdAction {
     @Override
-    public String kind() {
-      return "promote";
+    public Handling handling() {
+      return new Handling(
+          "promote", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -212,8 +225,9 @@ public sealed interface EtcdAction extends Action {
   /// deletes its data there. Only one that never had a vote.
   record TakeBack(String peerUrl) implements EtcdAction {
     @Override
-    public String kind() {
-      return "take-back";
+    public Handling handling() {
+      return new Handling(
+          "take-back", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -237,8 +251,9 @@ public sealed interface EtcdAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "etcd-env";
+    public Handling handling() {
+      return new Handling(
+          "etcd-env", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
     }
 
     @Override

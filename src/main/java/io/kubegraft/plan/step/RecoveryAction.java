@@ -1,5 +1,10 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+
 import java.util.List;
 
 /// What a step does to a cluster whose etcd has lost its quorum for good. Each needs its host
@@ -10,8 +15,9 @@ public sealed interface RecoveryAction extends Action {
   /// @param folder of its data
   record StandAside(String folder) implements RecoveryAction {
     @Override
-    public String kind() {
-      return "stand-aside";
+    public Handling handling() {
+      return new Handling(
+          "stand-aside", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -23,8 +29,9 @@ public sealed interface RecoveryAction extends Action {
   /// A copy of the surviving member's data, before anything is done to it.
   record CopyData(String folder) implements RecoveryAction {
     @Override
-    public String kind() {
-      return "copy-data";
+    public Handling handling() {
+      return new Handling(
+          "copy-data", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -39,8 +46,9 @@ public sealed interface RecoveryAction extends Action {
   record BecomeAlone(String name, String peerUrl, String clientUrl, String folder, long revision)
       implements RecoveryAction {
     @Override
-    public String kind() {
-      return "alone";
+    public Handling handling() {
+      return new Handling(
+          "alone", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -56,8 +64,9 @@ public sealed interface RecoveryAction extends Action {
       String name, String peerUrl, String clientUrl, String folder, String snapshot, long revision)
       implements RecoveryAction {
     @Override
-    public String kind() {
-      return "restore";
+    public Handling handling() {
+      return new Handling(
+          "restore", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -78,8 +87,9 @@ public sealed interface RecoveryAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "follow";
+    public Handling handling() {
+      return new Handling(
+          "follow", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override

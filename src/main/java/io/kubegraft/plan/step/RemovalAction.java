@@ -1,5 +1,12 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.DRAINS;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
 import java.util.List;
 import java.util.Map;
 
@@ -24,8 +31,9 @@ public sealed interface RemovalAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "cordon";
+    public Handling handling() {
+      return new Handling(
+          "cordon", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -37,8 +45,8 @@ public sealed interface RemovalAction extends Action {
   /// Its pods are evicted, and its volumes detached.
   record Drain(String nodeName, Eviction eviction) implements RemovalAction {
     @Override
-    public String kind() {
-      return "drain";
+    public Handling handling() {
+      return new Handling("drain", DRAINS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -63,8 +71,9 @@ public sealed interface RemovalAction extends Action {
     }
 
     @Override
-    public String kind() {
-      return "leave-address";
+    public Handling handling() {
+      return new Handling(
+          "leave-address", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -87,8 +96,9 @@ public sealed interface RemovalAction extends Action {
   record RemoveMember(String name, String id, String peerUrl, boolean nodeStays, boolean dead)
       implements RemovalAction {
     @Override
-    public String kind() {
-      return "etcd-remove";
+    public Handling handling() {
+      return new Handling(
+          "etcd-remove", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
     }
 
     /// How people know it.
@@ -115,8 +125,9 @@ public sealed interface RemovalAction extends Action {
   /// leaves next.
   record StopControlPlane(String nodeName) implements RemovalAction {
     @Override
-    public String kind() {
-      return "stop";
+    public Handling handling() {
+      return new Handling(
+          "stop", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -130,8 +141,9 @@ public sealed interface RemovalAction extends Action {
   /// @param nodeStays whether its host stays a node: then it keeps its own client certificate
   record CleanMember(boolean nodeStays) implements RemovalAction {
     @Override
-    public String kind() {
-      return "etcd-clean";
+    public Handling handling() {
+      return new Handling(
+          "etcd-clean", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -148,8 +160,9 @@ public sealed interface RemovalAction extends Action {
   record DeleteNode(String nodeName, boolean controlPlane, String caFingerprint)
       implements RemovalAction {
     @Override
-    public String kind() {
-      return "delete";
+    public Handling handling() {
+      return new Handling(
+          "delete", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -166,8 +179,9 @@ public sealed interface RemovalAction extends Action {
   /// @param controlPlane whether it was one
   record ForgetNode(String nodeName, boolean controlPlane) implements RemovalAction {
     @Override
-    public String kind() {
-      return "forget";
+    public Handling handling() {
+      return new Handling(
+          "forget", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -188,8 +202,9 @@ public sealed interface RemovalAction extends Action {
   /// @param caFingerprint of the cluster that it leaves: nothing of another one is touched
   record CleanHost(String nodeName, String caFingerprint) implements RemovalAction {
     @Override
-    public String kind() {
-      return "clean";
+    public Handling handling() {
+      return new Handling(
+          "clean", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override

@@ -13,16 +13,43 @@ public final class StepList {
   private final List<Step> steps = new ArrayList<>();
   private final Map<String, Integer> kinds = new HashMap<>();
 
-  public Step add(String host, Action action, String why, Collection<Step> after) {
-    return add(host, action, Disruption.none(), why, after);
+  public Section in(Phase phase) {
+    return in(phase, "");
   }
 
-  public Step add(
-      String host, Action action, Disruption disrupts, String why, Collection<Step> after) {
-    int times = kinds.merge(action.kind() + "/" + host, 1, Integer::sum);
-    Step step = Step.of(host, action, times, disrupts, why, List.copyOf(after));
-    steps.add(step);
-    return step;
+  /// @param version of an upgrade's pass
+  public Section in(Phase phase, String version) {
+    return new Section(new Part(phase, version));
+  }
+
+  /// Adds steps to one part of the plan.
+  public final class Section {
+    private final Part part;
+
+    private Section(Part part) {
+      this.part = part;
+    }
+
+    public Step add(String host, Action action, String why, Collection<Step> after) {
+      return add(host, action, Disruption.none(), why, after);
+    }
+
+    public Step add(
+        String host, Action action, Disruption disrupts, String why, Collection<Step> after) {
+      String id = action.kind() + "/" + host;
+      int times = kinds.merge(id, 1, Integer::sum);
+      Step step =
+          new Step(
+              times == 1 ? id : id + "/" + times,
+              part,
+              host,
+              after.stream().map(Step::id).distinct().toList(),
+              disrupts,
+              why,
+              action);
+      steps.add(step);
+      return step;
+    }
   }
 
   /// The step of a host that must be there.

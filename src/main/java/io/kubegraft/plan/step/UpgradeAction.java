@@ -1,5 +1,12 @@
 package io.kubegraft.plan.step;
 
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS_WITH_PATIENCE;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.COPIES;
+import static io.kubegraft.plan.step.Handling.Lane.OPEN;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
@@ -58,8 +65,9 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "release";
+    public Handling handling() {
+      return new Handling("release", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(15);
     }
 
     @Override
@@ -90,8 +98,10 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "programs";
+    public Handling handling() {
+      return new Handling(
+              "programs", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(10);
     }
 
     @Override
@@ -126,8 +136,14 @@ public sealed interface UpgradeAction extends Action
   /// Restarts a member of etcd without version 2 of its API.
   record EndV2(String version, String id, String name) implements UpgradeAction {
     @Override
-    public String kind() {
-      return "etcd-v2-off";
+    public Handling handling() {
+      return new Handling(
+              "etcd-v2-off",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(18);
     }
 
     @Override
@@ -150,8 +166,14 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "control-plane";
+    public Handling handling() {
+      return new Handling(
+              "control-plane",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(50);
     }
 
     @Override
@@ -174,8 +196,14 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "cordon";
+    public Handling handling() {
+      return new Handling(
+              "cordon",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(1);
     }
 
     @Override
@@ -184,7 +212,7 @@ public sealed interface UpgradeAction extends Action
     }
   }
 
-  /// Its pods are evicted.
+  /// Its pods are evicted. The plan says which nodes are away together, so its lane is open.
   record Drain(String nodeName, String version, Eviction eviction) implements UpgradeAction {
     @Override
     public boolean takesTurn(boolean ofSameHost) {
@@ -192,8 +220,9 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "drain";
+    public Handling handling() {
+      return new Handling("drain", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(7);
     }
 
     /// A budget or a pod that never ends is its own node's matter.
@@ -225,8 +254,10 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "new-kubelet";
+    public Handling handling() {
+      return new Handling(
+              "new-kubelet", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(15);
     }
 
     @Override
@@ -260,8 +291,14 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "uncordon";
+    public Handling handling() {
+      return new Handling(
+              "uncordon",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST)
+          .usually(2);
     }
 
     @Override
@@ -287,8 +324,10 @@ public sealed interface UpgradeAction extends Action
     }
 
     @Override
-    public String kind() {
-      return "check";
+    public Handling handling() {
+      return new Handling(
+              "check", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(0);
     }
 
     @Override

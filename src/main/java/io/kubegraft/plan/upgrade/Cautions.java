@@ -27,7 +27,6 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
 
   private static final Minor CONTAINERD_2 = new Minor(2, 2);
   private static final Minor CONTAINERD_1 = new Minor(1, 7);
-  private static final Pattern NUMBERS = Pattern.compile("(?:containerd://)?(\\d+\\.\\d+)\\..*");
 
   /// @param tested by its own minor version, the newest Kubernetes that its makers test it with
   private record Network(String name, Pattern image, TreeMap<Minor, Minor> tested) {
@@ -122,7 +121,10 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
   }
 
   private static boolean isOlder(String version, Minor least) {
-    return minor(NUMBERS, version).filter(it -> it.compareTo(least) < 0).isPresent();
+    return Minor.in(version)
+        .filter(_ -> version.matches("(containerd://)?\\d.*"))
+        .filter(it -> it.compareTo(least) < 0)
+        .isPresent();
   }
 
   private static Optional<String> named(Stream<Node> nodes) {

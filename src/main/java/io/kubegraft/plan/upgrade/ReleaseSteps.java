@@ -3,6 +3,7 @@ package io.kubegraft.plan.upgrade;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -140,11 +141,13 @@ public record ReleaseSteps(
     HostSpec first = needs.keySet().iterator().next();
     List<ReleasedFile> all = needs.values().stream().flatMap(List::stream).distinct().toList();
     Step sent =
-        steps.add(
-            first.name(),
-            new UpgradeAction.SendRelease(version, wanted.folder(), platform, all),
-            "the other hosts get them from there; nothing that runs is touched",
-            before);
+        steps
+            .in(Phase.RELEASE, version)
+            .add(
+                first.name(),
+                new UpgradeAction.SendRelease(version, wanted.folder(), platform, all),
+                "the other hosts get them from there; nothing that runs is touched",
+                before);
     List<Step> last = new ArrayList<>(List.of(sent));
     needs.forEach((host, files) -> {
       if (host.equals(first)) {
@@ -156,24 +159,32 @@ public record ReleaseSteps(
       if (!programs.isEmpty()) {
         after =
             List.of(
-                steps.add(
-                    host.name(),
-                    new UpgradeAction.CopyRelease(
-                        version,
-                        first.name(),
-                        found.state().node(host.nodeName()).flatMap(Node::internalIp).orElse(""),
-                        programs),
-                    "they lie beside those that run until their turn comes",
-                    after));
+                steps
+                    .in(Phase.RELEASE, version)
+                    .add(
+                        host.name(),
+                        new UpgradeAction.CopyRelease(
+                            version,
+                            first.name(),
+                            found
+                                .state()
+                                .node(host.nodeName())
+                                .flatMap(Node::internalIp)
+                                .orElse(""),
+                            programs),
+                        "they lie beside those that run until their turn comes",
+                        after));
       }
       if (!images.isEmpty()) {
         after =
             List.of(
-                steps.add(
-                    host.name(),
-                    new Action.LoadImages(first.name(), platform, images, List.of(), List.of()),
-                    "no registry is needed",
-                    after));
+                steps
+                    .in(Phase.RELEASE, version)
+                    .add(
+                        host.name(),
+                        new Action.LoadImages(first.name(), platform, images, List.of(), List.of()),
+                        "no registry is needed",
+                        after));
       }
       last.addAll(after);
     });

@@ -2,11 +2,11 @@ package io.kubegraft.view.plan;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.plan.Phase;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.view.text.Json;
@@ -67,8 +67,7 @@ public final class PlanJson {
     Disruptions.of(plan.disruptions()).shapes().forEach(shape -> way.add(shape(shape)));
     expected.ifPresent(known -> node.put("expectedMillis", known.time().toMillis()));
     Map<String, Phase> phases = new HashMap<>();
-    Phase.parts(plan)
-        .forEach((part, own) -> own.forEach(step -> phases.put(step.id(), part.phase())));
+    plan.parts().forEach((part, own) -> own.forEach(step -> phases.put(step.id(), part.phase())));
     ArrayNode steps = node.putArray("steps");
     plan.steps()
         .forEach(step ->

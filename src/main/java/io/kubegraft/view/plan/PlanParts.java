@@ -1,9 +1,9 @@
 package io.kubegraft.view.plan;
 
-import io.kubegraft.plan.Part;
-import io.kubegraft.plan.Phase;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.view.text.Names;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ record PlanParts(Part part, List<Block> blocks, boolean inWaves) {
     Set<String> leavers = Set.copyOf(plan.leavers());
     List<PlanParts> parts = new ArrayList<>();
     int number = 1;
-    for (var part : Phase.parts(plan).entrySet()) {
+    for (var part : plan.parts().entrySet()) {
       // One that takes its own place both comes and goes.
       Phase phase = part.getKey().phase();
       Set<String> coming = phase.removes() ? without(newcomers, leavers) : newcomers;

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Stops what may take a virtual address ($1…) on this host, for good, and sees that the addresses are gone.
+. ../../observe/host/processes.sh
 set -u
 keep=/etc/kubernetes/removed
 # Before the manifests go: they may give their pods other names.
@@ -16,7 +17,7 @@ for f in /etc/kubernetes/manifests/keepalived.y*ml /etc/kubernetes/manifests/kub
 done
 for p in $pids; do kill -TERM "$p" 2>/dev/null; done
 n=0
-while [ $n -lt 100 ]; do
+while [ $n -lt $((100 * ${timeout_factor:?})) ]; do
   here=
   for a; do [ -z "$(ip -o addr show to "$a")" ] || here=$a; done
   [ -n "$here" ] || exit 0

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Has this host's haproxy, the service or the static pod, that reads $1 check it and take it up. No connection breaks:
 # its master starts new workers, and the old ones end with their last client. Exit 3: it refuses the file.
+. ../../observe/host/processes.sh
 set -u
 conf=$1
 command_of() { tr '\0' ' ' <"/proc/$1/cmdline" 2>/dev/null; }
@@ -33,7 +34,7 @@ for m in $(main_processes haproxy); do
   old=" $(children "$m" | tr '\n' ' ')"
   kill -USR2 "$m" || exit 1
   n=0
-  while [ $n -lt 150 ]; do
+  while [ $n -lt $((150 * ${timeout_factor:?})) ]; do
     for w in $(children "$m"); do
       case $old in *" $w "*) ;; *) continue 3 ;; esac
     done

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Has this host's keepalived, the service or the static pod, take $conf up. It keeps its virtual addresses.
+. ../../observe/host/processes.sh
 set -u
 conf=/etc/keepalived/keepalived.conf
 found=

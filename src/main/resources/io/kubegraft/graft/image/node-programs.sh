@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Prints `machine NAME`, and `PROGRAM VERSION PATH` for each program of a release that this node has.
+. ../../observe/host/etcd-kind.sh
 echo "machine $(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')"
 tell() {
   [ -x "$2" ] || return 0

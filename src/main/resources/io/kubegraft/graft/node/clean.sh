@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2154
 # Removes the volumes, network rules and files that Kubernetes left on a host whose pods are gone. Runs after kubelet-root.sh.
-PATH=/usr/local/bin:/opt/bin:$PATH
 # Nothing is deleted below a mount. The kernel names them by their real path.
+. ./kubelet-root.sh
 mounts() {
   while read -r _ place _; do
     case $place in "$kubelet"/* | "$root"/pods/* | "$root"/plugins/*) echo "$place" ;; esac

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
 # containerd and the programs beside it. Containers outlive its restart.
+. ../../observe/host/runtime-kind.sh
+. ../step/replace.sh
 set -eu
 containerd=$(containerd_program)
 [ -x "$containerd" ] || { echo 'containerd.service names no program that is there' >&2; exit 1; }

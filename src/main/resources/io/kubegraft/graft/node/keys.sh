@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Deletes what lets a host that has left act in the cluster's name, or read its Secrets. Runs after kubelet-root.sh.
 # What stays tells the next run whose host this is (the CA's certificate), and what is left to end and to unmount.
+. ./kubelet-root.sh
 
 # Root's kubeconfig, if it has this cluster alone; its certificate for etcd, if no etcd runs here.
 ca=$(grep -h certificate-authority-data: /etc/kubernetes/admin.conf 2>/dev/null | head -n 1)

@@ -1,5 +1,7 @@
 # shellcheck shell=sh
 # The kubelet and the programs beside it.
+. ../../observe/host/runtime-kind.sh
+. ../step/replace.sh
 set -eu
 kubelet=$(kubelet_program)
 [ -x "$kubelet" ] || { echo 'kubelet.service names no program that is there' >&2; exit 1; }

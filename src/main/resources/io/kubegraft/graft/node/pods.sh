@@ -1,12 +1,17 @@
 # shellcheck shell=sh
 # Functions for the pods that the container runtime knows. Those that remove pods print a line for each one that stays:
 # its name, a tab, and the runtime's last words.
-PATH=/usr/local/bin:/opt/bin:$PATH
+# cri SECONDS ARGUMENT…: crictl, which may hang beyond its own limit.
+cri() (
+  seconds=$(($1 * ${timeout_factor:?}))
+  shift
+  timeout $((seconds + 10)) crictl --timeout ${seconds}s "$@"
+)
 
 # Their IDs. A host on which no runtime is installed, and no process is in a pod's control group, has none.
 pods() {
   if command -v crictl >/dev/null; then
-    timeout 60 crictl --timeout 30s pods -q
+    cri 30 pods -q
     return
   fi
   for runtime in containerd crio dockerd; do
@@ -22,7 +27,7 @@ pods() {
 # Sets network (POD: its own; NODE: the host's; empty if the runtime does not say), state and name of pod $1.
 inspect() {
   read -r network state name <<END
-$(timeout 20 crictl --timeout 10s inspectp -q -o go-template --template \
+$(cri 10 inspectp -q -o go-template --template \
     '{{.status.linux.namespaces.options.network}} {{.status.state}} {{.status.metadata.namespace}}/{{.status.metadata.name}}' \
     "$1" 2>/dev/null)
 END
@@ -30,7 +35,7 @@ END
 
 # Stops pod $1 within $2 seconds, and removes it.
 try() {
-  said=$({ timeout $(($2 + 10)) crictl --timeout "$2s" stopp "$1" && timeout 40 crictl --timeout 30s rmp -f "$1"; } 2>&1)
+  said=$({ cri "$2" stopp "$1" && cri 30 rmp -f "$1"; } 2>&1)
 }
 
 # The runtime ends a pod's processes first and calls the network's plugin afterwards. So a pod that is no longer ready waits

@@ -3,7 +3,7 @@
 replaced=/var/lib/kubegraft/replaced
 # put NEW PLACE: with the owner and mode of the one that is there.
 put() {
-  cp "$1" "$2.kubegraft"
+  (umask 077 && cp "$1" "$2.kubegraft")
   if [ -e "$2" ]; then
     chown "$(stat -c %u:%g "$2")" "$2.kubegraft"
     chmod "$(stat -c %a "$2")" "$2.kubegraft"

@@ -1,7 +1,7 @@
-# send packets from the trial's pod
-# shellcheck shell=sh disable=SC2154
+# shellcheck shell=sh disable=SC2154,SC2031
 # Given: processes.sh, uid (of the pod), script (for bash). The script runs in the pod's network namespace, with the host's programs:
 # the pause image has none.
+. ../../observe/host/processes.sh
 for program in bash nsenter timeout ip; do
   command -v "$program" >/dev/null || {
     echo "the host has no $program" >&2

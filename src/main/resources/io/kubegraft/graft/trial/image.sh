@@ -1,6 +1,6 @@
-# find the pause image
 # shellcheck shell=sh
 # The image of the pods' sandboxes is on every node, and the kubelet never deletes it.
+. ../../observe/host/runtime-kind.sh
 of_containerd() {
   ctr=$(ctr_program)
   "$ctr" -n k8s.io containers ls 'labels."io.cri-containerd.kind"==sandbox' | awk 'NR > 1 && $2 ~ /\// {print $2}' | sort | uniq -c |

@@ -1,4 +1,3 @@
-# find what carries packets to another node's pods
 # shellcheck shell=sh disable=SC2154
 # Given: address (of a pod). Prints "KIND PORT/PROTOCOL", "none" if no overlay does, or "unrouted".
 tunnel() {

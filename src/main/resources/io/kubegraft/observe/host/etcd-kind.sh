@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # How etcd runs here: as a service with its settings in /etc/etcd.env, or in the pod that kubeadm makes, with the same
 # settings as flags. A recovery keeps that pod's manifest elsewhere while etcd must not run.
+. ./processes.sh
+. ./runtime-kind.sh
 etcd_pod=/etc/kubernetes/manifests/etcd.yaml
 etcd_kept=/etc/kubernetes/kubegraft-etcd.yaml
 # The pod's programs while it doesn't run. Not in /run, from which many hosts execute nothing.

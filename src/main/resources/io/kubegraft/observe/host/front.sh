@@ -24,9 +24,9 @@ front() {
       continue
     fi
     echo "front $program"
+    # A run was killed between a change and the reload.
+    [ ! -r "$conf.kubegraft-loaded" ] || conf=$conf.kubegraft-loaded
     if [ $program = haproxy ]; then
-      # A run was killed between a change and the reload.
-      [ ! -r "$conf.kubegraft-loaded" ] || conf=$conf.kubegraft-loaded
       sed -n 's/^[[:space:]]*server[[:space:]]\{1,\}[^[:space:]]*[[:space:]]\{1,\}\([^[:space:]]*:[0-9]\{1,\}\).*/balances \1/p' "$conf"
       continue
     fi

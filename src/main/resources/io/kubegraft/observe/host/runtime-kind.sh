@@ -1,6 +1,5 @@
 # shellcheck shell=sh
 # Where this host has its kubelet, kubeadm, containerd and runc. Each prints the program, or nothing.
-PATH=$PATH:/usr/local/sbin:/usr/local/bin:/opt/bin
 unit_program() {
   systemctl cat "$1" 2>/dev/null | sed -n 's/^ExecStart=[-@:+!]*\(\/[^ ]*\).*/\1/p' | tail -n 1
 }

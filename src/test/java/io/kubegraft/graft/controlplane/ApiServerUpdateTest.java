@@ -346,7 +346,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThat(putOff).containsExactly(false);
     assertThat(manifests)
         .as("never a manifest that isn't whole")
-        .containsExactly(with(before, TWO + "," + ONE), with(before, ONE + "," + TWO));
+        .containsExactly(marked(with(before, ONE + "," + TWO)), with(before, ONE + "," + TWO));
     assertThat(host.text(ApiServerManifest.PATH)).isEqualTo(manifests.getLast());
     assertThat(endedEarly).isFalse();
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
@@ -361,7 +361,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThat(putOff).containsExactly(false);
     assertThat(manifests)
         .hasSizeGreaterThan(2)
-        .containsOnly(with(before, TWO + "," + ONE), with(before, ONE + "," + TWO));
+        .containsOnly(marked(with(before, ONE + "," + TWO)), with(before, ONE + "," + TWO));
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
   }
 
@@ -393,7 +393,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     podStays.set(true);
     work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
     assertThat(putOff).containsExactly(true);
-    assertThat(manifests).containsExactly(with(before, TWO + "," + ONE));
+    assertThat(manifests).containsExactly(marked(with(before, ONE + "," + TWO)));
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
   }
 
@@ -401,6 +401,12 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   void aKubeletThatPutsNothingOffGetsTheManifestOnce() {
     work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
     assertThat(manifests).containsExactly(host.text(ApiServerManifest.PATH));
+  }
+
+  private static String marked(String manifest) {
+    return manifest.replace(
+        "metadata:\n",
+        "metadata:\n  annotations: # of kubegraft\n    kubegraft.io/restart: \"1\"\n");
   }
 
   private static String with(String manifest, String etcdServers) {

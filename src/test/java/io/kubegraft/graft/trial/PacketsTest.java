@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.observe.host.Script;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +46,7 @@ class PacketsTest {
   }
 
   private static List<String> said(String script) throws IOException, InterruptedException {
-    String packets = Script.beside(PodPackets.class, "packets.sh");
+    String packets = Script.of("test", "graft/trial/packets.sh").text();
     Process process =
         new ProcessBuilder(
                 "env",

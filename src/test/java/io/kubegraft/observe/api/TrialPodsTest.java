@@ -7,6 +7,7 @@ import io.kubegraft.observe.host.UnableHost;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.StepList;
 import java.time.Duration;
 import java.util.List;
@@ -81,11 +82,13 @@ class TrialPodsTest extends AgainstFakeApi {
   private Optional<Note> note(NodeTrial trial) {
     StepList steps = new StepList();
     List<String> none = List.of();
-    steps.add(
-        "node6",
-        new Action.VerifyNode("node6", Map.of(), none, none, none, none, none, trial),
-        "",
-        List.of());
+    steps
+        .in(Phase.WORKERS)
+        .add(
+            "node6",
+            new Action.VerifyNode("node6", Map.of(), none, none, none, none, none, trial),
+            "",
+            List.of());
     return TrialAdmission.note(
         steps.all(),
         api.trialPods(),

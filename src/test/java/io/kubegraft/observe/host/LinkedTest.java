@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kubegraft.cluster.Linked;
 import io.kubegraft.remote.Output;
+import io.kubegraft.remote.Script;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,9 @@ class LinkedTest {
 
   private List<Linked> told(String shell, Path... programs) {
     assumeTrue(LocalHost.has(shell.split(" ")[0]), shell + " is not on this machine");
-    StringBuilder script = new StringBuilder(Script.named("linked.sh")).append("linked <<'END'\n");
+    StringBuilder script =
+        new StringBuilder(Script.of("test", "observe/host/linked.sh").text())
+            .append("linked <<'END'\n");
     for (Path program : programs) {
       script.append(program).append('\n');
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,10 @@ class OwnProcessesTest {
   }
 
   private String run(String script) {
-    return host.must("set -eu\n" + EtcdKind.functions() + script, Duration.ofSeconds(30)).strip();
+    return host.must(
+            "set -eu\n" + Script.of("test", "observe/host/etcd-kind.sh").text() + script,
+            Duration.ofSeconds(30))
+        .strip();
   }
 
   @ParameterizedTest
@@ -99,7 +103,11 @@ class OwnProcessesTest {
     }
 
     assertThat(
-            run("busybox sh -c " + Shell.quote(OwnProcesses.functions() + "main_processes etcd")))
+            run(
+                "busybox sh -c "
+                    + Shell.quote(
+                        Script.of("test", "observe/host/processes.sh").text()
+                            + "main_processes etcd")))
         .isEqualTo("8");
   }
 

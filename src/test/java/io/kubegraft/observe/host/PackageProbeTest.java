@@ -3,6 +3,7 @@ package io.kubegraft.observe.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.remote.Script;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -53,7 +54,7 @@ class PackageProbeTest {
       host.file("/usr/local/bin/" + name, "");
     }
     String script =
-        Script.named("owners.sh")
+        Script.of("test", "observe/host/owners.sh").text()
             + """
             owned=$(printf '%s\\n' /usr/local/bin/kubelet /usr/local/bin/kubeadm /usr/local/bin/crictl | owners)
             echo "$owned" | versions

@@ -9,6 +9,8 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -167,6 +169,7 @@ class ProofTextTest {
             Story.START,
             new Step(
                 "learner/k8s-node2",
+                new Part(Phase.WORKERS, ""),
                 "k8s-node2",
                 List.of(),
                 change,
@@ -242,7 +245,15 @@ class ProofTextTest {
             new Disruption.ChangesMembership(
                 "promote etcd2 to a voter", one.withLearner(), new EtcdShape(2, 0)))) {
       Action action = new EtcdAction.Promote("etcd2", "https://10.200.70.12:2380");
-      Step step = new Step(change.what(), "k8s-node2", List.of(), change, "", action);
+      Step step =
+          new Step(
+              change.what(),
+              new Part(Phase.WORKERS, ""),
+              "k8s-node2",
+              List.of(),
+              change,
+              "",
+              action);
       log.accept(new Event.StepDone(Story.START, step, true, "", Duration.ofSeconds(1)));
     }
     Event.RunResult result =
@@ -397,7 +408,13 @@ class ProofTextTest {
   private static Step restarting(String host, String what) {
     Action action = new Action.FollowSiblings("https://localhost:6443", Map.of(), List.of());
     return new Step(
-        "kubelet/" + host, host, List.of(), new Disruption.Restarts(what, host), "", action);
+        "kubelet/" + host,
+        new Part(Phase.WORKERS, ""),
+        host,
+        List.of(),
+        new Disruption.Restarts(what, host),
+        "",
+        action);
   }
 
   private static List<Event> twenty() {

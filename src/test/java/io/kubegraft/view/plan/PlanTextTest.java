@@ -7,6 +7,8 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -185,6 +187,7 @@ class PlanTextTest {
             step.action() instanceof Action.CopyNodeFiles copy
                 ? new Step(
                     step.id(),
+                    step.part(),
                     step.host(),
                     step.after(),
                     step.disrupts(),
@@ -217,6 +220,7 @@ class PlanTextTest {
     Step restarting =
         new Step(
             "kubelet/k8s-node6",
+            new Part(Phase.WORKERS, ""),
             "k8s-node6",
             List.of("join/k8s-node5", join.id()),
             new Disruption.Restarts("nginx-proxy", "k8s-node5"),

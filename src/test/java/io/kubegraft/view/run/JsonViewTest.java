@@ -65,6 +65,7 @@ class JsonViewTest {
     Step restarting =
         new Step(
             plain.id(),
+            plain.part(),
             plain.host(),
             plain.after(),
             new Disruption.Restarts("nginx-proxy", "k8s-node5"),

@@ -64,6 +64,7 @@ class LiveViewTest {
     Step waits =
         new Step(
             later.id(),
+            later.part(),
             later.host(),
             List.of(first.id()),
             later.disrupts(),

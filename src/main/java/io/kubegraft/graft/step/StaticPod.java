@@ -1,0 +1,209 @@
+package io.kubegraft.graft.step;
+
+import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.FileMode;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
+import io.kubegraft.remote.Script;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// A static pod of a control plane, and the ways to start it anew. Its processes are found by
+/// processes.sh: never a workload's of the same name.
+///
+/// @param name of its manifest and its program, such as `kube-apiserver`
+public record StaticPod(Host host, String name) {
+  public static final String API_SERVER = "kube-apiserver";
+
+  private static final String PROCESSES = "observe/host/processes.sh";
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration SWAP_LIMIT = Duration.ofMinutes(3);
+  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final System.Logger LOG = System.getLogger(StaticPod.class.getName());
+
+  /// What a step knows of the program in the pod.
+  public interface Server {
+    /// Such as `API server`.
+    String title();
+
+    int port();
+
+    /// The flags by which a process shows that it was not started from this manifest, if any.
+    Optional<String> difference(String manifest, List<String> flags);
+
+    /// Why it does not serve, as the end of a sentence; empty if it does.
+    Optional<String> notReady();
+
+    /// Of a failure.
+    Code code();
+
+    Next next();
+  }
+
+  /// @param code of a failure
+  public ManagedFile manifest(Code code) {
+    return new ManagedFile(host, "/etc/kubernetes/manifests/" + name + ".yaml", code);
+  }
+
+  public List<String> pids() {
+    return host.must(
+            script("find the processes of " + name).then("pod_processes \"$component\""), LIMIT)
+        .lines()
+        .toList();
+  }
+
+  /// A kubelet that runs starts it again. It gets three seconds to end by itself: an API server has
+  /// closed its port by then, and only waits for watches.
+  public void end() {
+    host.must(script("stop " + name).then("end_pod \"$component\" 30"), LIMIT);
+  }
+
+  /// With the same manifest: for a program that must read its files again.
+  public void restart(Progress progress) {
+    end();
+    new Waiting(LIMIT, PAUSE, progress)
+        .until(
+            () ->
+                pids().isEmpty()
+                    ? Optional.of(host.name() + ": " + name + " has not started again")
+                    : Optional.empty(),
+            Code.NODE_FILE,
+            Next.on(host.name(), "journalctl -u kubelet -n 30"));
+  }
+
+  /// With another manifest. If it does not come up, the old one is put back and waited for, and the
+  /// step fails with what was seen. A copy of the old one stays in /etc/kubernetes.
+  ///
+  /// @param what is new, for messages
+  /// @param limit how long the kubelet may take to see a manifest, and the server to come up
+  public void change(String text, String what, Server server, Duration limit, Progress progress) {
+    PodRollout rollout = rollout(server, limit, progress);
+    String before = rollout.manifest().text();
+    // Not beside it: a kubelet takes what lies in that folder for a pod.
+    rollout.manifest().backUpAs("/etc/kubernetes/" + name + ".yaml");
+    try {
+      rollout.replace(
+          text.equals(before) ? rollout.outdated(text) : rollout.processes().listening(), text);
+    } catch (StepException why) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw why;
+      }
+      // Read before anything is put back: the newest log is that of the one that didn't come up.
+      String said =
+          "%s: its %s did not start with %s: %s\n%s\nThe old manifest was restored"
+              .formatted(host.name(), server.title(), what, why.getMessage(), logs());
+      try {
+        rollout.replace(rollout.outdated(before), before);
+      } catch (StepException e) {
+        throw new StepException(
+            server.code(),
+            said + ", but the " + server.title() + " is still not ready: " + e.getMessage(),
+            server.next(),
+            why);
+      }
+      throw new StepException(
+          server.code(),
+          said + ". The " + server.title() + " is ready again.",
+          Next.words("fix what the log shows").thenApply(),
+          why);
+    }
+  }
+
+  /// The same for a pod that another one on this host can't do without: that one is kept down
+  /// meanwhile, so that its clients go elsewhere. Whether it may go back is for the caller to
+  /// judge.
+  public void changeWithClientDown(String text, StaticPod client) {
+    String next = "/etc/kubernetes/kubegraft-" + name + ".next";
+    String swap = "/var/lib/kubegraft/" + name + "-restart.sh";
+    FileMode mode = host.modeOf(manifest(Code.NODE_FILE).path());
+    host.write(next, text.getBytes(StandardCharsets.UTF_8), mode);
+    host.write(
+        swap,
+        script("change the manifest")
+            .with("next", next)
+            .with("client", client.name())
+            .file("graft/step/pod-swap.sh")
+            .text()
+            .getBytes(StandardCharsets.UTF_8),
+        mode);
+    host.must(
+        "systemd-run --quiet --wait --collect --unit kubegraft-%s /bin/sh %s".formatted(name, swap),
+        SWAP_LIMIT);
+  }
+
+  /// While another program changes the manifest: the old server is ended when it has closed its
+  /// port. The kubelet would give it half a minute for its watches, and start no other for as long.
+  public void whileChangedBy(Runnable other, int port, Duration limit) {
+    PodProcesses processes = new PodProcesses(host, name, port);
+    List<PodProcesses.Running> old = processes.listening();
+    Thread ending =
+        Thread.ofVirtual()
+            .start(() -> {
+              try {
+                processes.endWhenClosed(old, limit);
+              } catch (RemoteException e) {
+                // Interrupted, or the connection is lost: the kubelet ends it later.
+                LOG.log(System.Logger.Level.INFO, "{0}: {1}", host.name(), e.getMessage());
+              }
+            });
+    try {
+      other.run();
+    } finally {
+      ending.interrupt();
+    }
+  }
+
+  /// Waits until it runs with the manifest that is there, and is ready.
+  public void await(Server server, Duration limit, Progress progress) {
+    PodRollout rollout = rollout(server, limit, progress);
+    String text = rollout.manifest().text();
+    rollout.await(rollout.outdated(text), text);
+  }
+
+  /// Why that is not so now; empty if it is.
+  public Optional<String> missing(Server server) {
+    PodRollout rollout = rollout(server, LIMIT, (_, _, _) -> {});
+    return rollout.missing(rollout.manifest().text());
+  }
+
+  /// The newest first. A kubelet begins a file for each start.
+  public List<String> logFiles() {
+    return host.run(script("list the logs of " + name).then("pod_logs \"$component\""), LIMIT)
+        .stdout()
+        .lines()
+        .toList();
+  }
+
+  /// The ends of the kubelet's log, etcd's and its own.
+  public String logs() {
+    try {
+      return "--- kubelet log:\n"
+          + host.run(
+                  Script.of("read the logs", "graft/step/control-plane-logs.sh")
+                      .with("component", name)
+                      .then("control_plane_logs etcd \"$component\""),
+                  LIMIT)
+              .stdout()
+              .strip();
+    } catch (RemoteException e) {
+      return "its log can't be read: " + e.getMessage();
+    }
+  }
+
+  private PodRollout rollout(Server server, Duration limit, Progress progress) {
+    return new PodRollout(
+        manifest(server.code()),
+        new PodProcesses(host, name, server.port()),
+        server,
+        limit,
+        progress);
+  }
+
+  private Script script(String title) {
+    return Script.of(title, PROCESSES).with("component", name);
+  }
+}

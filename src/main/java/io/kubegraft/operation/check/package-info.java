@@ -1,0 +1,5 @@
+/// `check`.
+@NullMarked
+package io.kubegraft.operation.check;
+
+import org.jspecify.annotations.NullMarked;

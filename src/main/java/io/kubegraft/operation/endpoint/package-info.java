@@ -1,0 +1,5 @@
+/// `endpoint`.
+@NullMarked
+package io.kubegraft.operation.endpoint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.kubegraft.operation.grow;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.grow.GrowthFindings;
+import io.kubegraft.plan.grow.Planner;
+import io.kubegraft.plan.role.Scope;
+import io.kubegraft.problem.Next;
+import io.kubegraft.session.Operation;
+import io.kubegraft.session.Session;
+
+/// Makes the cluster what the inventory says: adds hosts, and puts right what has fallen behind.
+public record Grow(Scope scope) implements Operation<GrowthFindings> {
+  @Override
+  public GrowthFindings survey(Session session) {
+    return withPrerequisites(
+        session,
+        session.spec(),
+        Survey.look(session.fleet(), session.cluster(), session.spec(), scope, session.forks()));
+  }
+
+  /// For a cluster as it will be when other steps are done.
+  public GrowthFindings survey(Session session, ClusterSpec spec, ClusterState state) {
+    return withPrerequisites(
+        session, spec, Survey.look(session.fleet(), state, spec, scope, session.forks()));
+  }
+
+  private GrowthFindings withPrerequisites(
+      Session session, ClusterSpec spec, GrowthFindings found) {
+    return PrerequisiteSurvey.look(
+        session.fleet(), session.cluster(), spec, scope, session.forks(), found);
+  }
+
+  @Override
+  public GrowthFindings surveyAgain(Session session, GrowthFindings before) {
+    return new GrowthFindings(
+        session.cluster().read().with(before.state().hosts()),
+        before.models(),
+        before.references());
+  }
+
+  @Override
+  public Plan plan(ClusterSpec spec, GrowthFindings found) {
+    return Planner.plan(spec, found.state(), found.models(), scope, found.references());
+  }
+
+  @Override
+  public ClusterState state(GrowthFindings found) {
+    return found.state();
+  }
+
+  @Override
+  public Next planCommand() {
+    return Next.plan();
+  }
+}

@@ -1,0 +1,5 @@
+/// `plan` and `apply`.
+@NullMarked
+package io.kubegraft.operation.grow;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.kubegraft.operation.recover;
+
+import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.remote.Fleet;
+import io.kubegraft.run.ClusterLock;
+import io.kubegraft.run.ClusterLock.LockedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// The cluster's lock for a run that begins while there is no API: it is taken as soon as an API
+/// server answers, so that no other run starts in the middle of this one.
+final class LateLock implements AutoCloseable {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final Fleet fleet;
+  private final List<String> controlPlanes;
+  private final String holder;
+  private final Thread trying;
+  private volatile Optional<Held> held = Optional.empty();
+  private volatile Optional<String> other = Optional.empty();
+
+  private record Held(LiveCluster through, ClusterLock lock) {}
+
+  /// @param controlPlanes those that can be reached
+  LateLock(Fleet fleet, List<String> controlPlanes, String holder) {
+    this.fleet = fleet;
+    this.controlPlanes = controlPlanes;
+    this.holder = holder;
+    this.trying = Thread.ofVirtual().name("kubegraft-late-lock").start(this::keepTrying);
+  }
+
+  private void keepTrying() {
+    try {
+      while (held.isEmpty() && other.isEmpty()) {
+        for (String host : controlPlanes) {
+          if (held.isEmpty()) {
+            attempt(host);
+          }
+        }
+        Thread.sleep(PAUSE);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void attempt(String host) {
+    Optional<LiveCluster> opened = Optional.empty();
+    try {
+      opened = Optional.of(LiveCluster.on(fleet.host(host)));
+      LiveCluster cluster = opened.get();
+      if (cluster.api().ready().isHealthy()) {
+        held =
+            Optional.of(
+                new Held(cluster, ClusterLock.acquire(cluster.api(), holder, Optional.empty())));
+      }
+    } catch (LockedException e) {
+      other = Optional.of(String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      // There is no API yet. The next try comes soon, and the steps tell what they wait for.
+      System.getLogger(LateLock.class.getName())
+          .log(System.Logger.Level.DEBUG, "no lock through " + host + " yet", e);
+    }
+    if (held.isEmpty()) {
+      opened.ifPresent(LiveCluster::close);
+    }
+  }
+
+  /// Why no further step may start.
+  Optional<String> inTheWay() {
+    return other.or(() ->
+        held.filter(it -> !it.lock().held())
+            .map(_ -> "the cluster's lock was lost: another run may be active"));
+  }
+
+  @Override
+  public void close() {
+    trying.interrupt();
+    try {
+      trying.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    held.ifPresent(it -> {
+      it.lock().close();
+      it.through().close();
+    });
+  }
+}

@@ -1,0 +1,103 @@
+package io.kubegraft.operation.recover;
+
+import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.cluster.Outage;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.inventory.Inventory;
+import io.kubegraft.inventory.Role;
+import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.OutageException;
+import io.kubegraft.observe.Timeouts;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.RemainsProbe;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.recovery.Recovery;
+import io.kubegraft.remote.SshFleet;
+import io.kubegraft.session.HostLogins;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The hosts of an inventory whose cluster may be lost: what a [Session] is to a live one.
+public final class LostCluster implements AutoCloseable {
+  private final ClusterSpec spec;
+  private final SshFleet fleet;
+  private final int forks;
+
+  private LostCluster(ClusterSpec spec, SshFleet fleet, int forks) {
+    this.spec = spec;
+    this.fleet = fleet;
+    this.forks = forks;
+  }
+
+  /// Connects to nobody yet.
+  public static LostCluster of(Inventory inventory, HostLogins ssh) {
+    ClusterSpec spec = ClusterSpec.of(inventory);
+    SshFleet fleet = ssh.fleet(inventory, core(spec));
+    inventory.sidesteps().forEach(note -> System.err.println("Note: " + note));
+    fleet.warmUp();
+    KubeApi.warmUp();
+    return new LostCluster(spec, fleet, ssh.forks());
+  }
+
+  /// Control planes and etcd hosts, by name.
+  private static List<String> core(ClusterSpec spec) {
+    return Stream.concat(names(spec, Role.CONTROL_PLANE), names(spec, Role.ETCD))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<String> names(ClusterSpec spec, Role role) {
+    return spec.with(role).stream().map(HostSpec::name);
+  }
+
+  /// What was found, and the way from there.
+  ///
+  /// @param outage empty where an API server answers
+  public record Judged(Recovery recovery, Plan plan, EtcdSurvey survey, Optional<Outage> outage) {}
+
+  /// Looks at all of it afresh.
+  public Judged look() {
+    Optional<Outage> outage = Optional.empty();
+    EtcdState etcd;
+    try (LiveCluster cluster =
+        LiveCluster.connect(
+            fleet,
+            Timeouts.LONG,
+            names(spec, Role.CONTROL_PLANE).toList(),
+            names(spec, Role.ETCD).toList(),
+            Set.of())) {
+      etcd = cluster.etcd().state();
+    } catch (OutageException e) {
+      outage = Optional.of(e.outage());
+      etcd = e.outage().etcd();
+    }
+    EtcdSurvey survey = RemainsProbe.look(fleet, forks, etcd, core(spec), false);
+    if (Recovery.needsSnapshots(spec, survey)) {
+      survey = RemainsProbe.look(fleet, forks, etcd, core(spec), true);
+    }
+    Recovery recovery = Recovery.of(spec, survey);
+    return new Judged(recovery, recovery.plan(survey), survey, outage);
+  }
+
+  ClusterSpec spec() {
+    return spec;
+  }
+
+  SshFleet fleet() {
+    return fleet;
+  }
+
+  int forks() {
+    return forks;
+  }
+
+  @Override
+  public void close() {
+    fleet.close();
+  }
+}

@@ -1,0 +1,5 @@
+/// `remove`.
+@NullMarked
+package io.kubegraft.operation.remove;
+
+import org.jspecify.annotations.NullMarked;

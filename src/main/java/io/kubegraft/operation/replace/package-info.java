@@ -1,0 +1,5 @@
+/// `replace`.
+@NullMarked
+package io.kubegraft.operation.replace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.kubegraft.operation.upgrade;
+
+import io.kubegraft.operation.fetch.AskedRelease;
+import io.kubegraft.operation.fetch.Downloads;
+import io.kubegraft.plan.upgrade.Lacking;
+import io.kubegraft.plan.upgrade.WantedVersion;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
+import io.kubegraft.release.Trouble;
+import io.kubegraft.release.TroubleException;
+import io.kubegraft.release.Version;
+import io.kubegraft.session.InputException;
+import io.kubegraft.session.RefusedException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The releases of an upgrade without `--programs`: what its way needs is downloaded, once.
+public record ReleaseCache(Downloads downloads) {
+  /// `$XDG_CACHE_HOME/kubegraft/releases`, or the same in `~/.cache`.
+  public static Path folder(Map<String, String> environment) {
+    return Stream.concat(
+            Stream.of(environment.getOrDefault("XDG_CACHE_HOME", "")),
+            Stream.of(environment.getOrDefault("HOME", ""), System.getProperty("user.home", ""))
+                .filter(home -> !home.isEmpty())
+                .map(home -> home + "/.cache"))
+        .filter(path -> path.startsWith("/"))
+        .findFirst()
+        .map(path -> Path.of(path, "kubegraft", "releases"))
+        .orElseThrow(() ->
+            new InputException(
+                "there is no folder for releases: neither XDG_CACHE_HOME nor HOME is set",
+                Next.here("export XDG_CACHE_HOME=/some/folder").thenApply()));
+  }
+
+  /// A minor version means its newest release, not the one that was downloaded last month.
+  WantedVersion exact(WantedVersion wanted) {
+    try {
+      return new WantedVersion(
+          wanted.minor(), Optional.of(downloads.versions(List.of(asked(wanted))).getFirst()));
+    } catch (TroubleException e) {
+      throw refused(List.of(e.trouble()));
+    }
+  }
+
+  private static AskedRelease asked(WantedVersion wanted) {
+    return wanted
+        .exactly()
+        .<AskedRelease>map(AskedRelease.Exactly::new)
+        .orElse(new AskedRelease.Newest(wanted.minor()));
+  }
+
+  /// @throws RefusedException if something can't be had
+  void fill(Lacking lacking) {
+    List<Trouble> troubles = new ArrayList<>();
+    try {
+      List<Version> versions =
+          downloads.versions(lacking.releases().stream().map(ReleaseCache::asked).toList());
+      if (!versions.isEmpty()) {
+        downloads
+            .releases(versions, lacking.machines())
+            .forEach(result -> troubles.addAll(result.troubles()));
+      }
+      downloads
+          .companions(lacking.companions(), lacking.machines())
+          .forEach(got -> got.trouble().ifPresent(troubles::add));
+    } catch (TroubleException e) {
+      troubles.add(e.trouble());
+    }
+    if (!troubles.isEmpty()) {
+      throw refused(troubles.stream().distinct().toList());
+    }
+  }
+
+  private RefusedException refused(List<Trouble> troubles) {
+    List<Problem> problems = downloads.troubles().problems(troubles);
+    return new RefusedException(
+        problems.getFirst().code(),
+        problems.stream().map(Problem::what).collect(Collectors.joining("\n")),
+        Next.all(problems.stream().map(Problem::next))
+            .then(
+                Next.applyWith("--programs FOLDER")
+                    .as("downloads nothing; kubegraft fetch fills FOLDER on any machine")));
+  }
+}

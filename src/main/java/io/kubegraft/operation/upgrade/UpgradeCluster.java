@@ -1,0 +1,94 @@
+package io.kubegraft.operation.upgrade;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.Inventory;
+import io.kubegraft.operation.fetch.Downloads;
+import io.kubegraft.operation.fetch.FetchTroubles;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.upgrade.Lacking;
+import io.kubegraft.plan.upgrade.Upgrade;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.problem.Next;
+import io.kubegraft.release.Patience;
+import io.kubegraft.release.Trials;
+import io.kubegraft.session.Operation;
+import io.kubegraft.session.Session;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Brings the cluster to another version of Kubernetes.
+public final class UpgradeCluster implements Operation<UpgradeFindings> {
+  private final Trials trials = new Trials();
+  private final Optional<Inventory> mirrors;
+
+  /// With the exact version, once a site has named it.
+  private UpgradeRequest wanted;
+
+  /// @param mirrors names the sites for what the folder of releases lacks; empty for no downloads
+  public UpgradeCluster(UpgradeRequest wanted, Optional<Inventory> mirrors) {
+    this.wanted = wanted;
+    this.mirrors = mirrors;
+  }
+
+  @Override
+  public UpgradeFindings survey(Session session) {
+    if (mirrors.isEmpty()) {
+      return look(session).with(wanted, trials);
+    }
+    ReleaseCache cache = cache(session, mirrors.get());
+    wanted = wanted.to(cache.exact(wanted.to()));
+    UpgradeSurvey survey = look(session);
+    // Which companions are needed is known only with the releases of Kubernetes.
+    Set<Lacking> fetched = new HashSet<>();
+    while (true) {
+      UpgradeFindings found = survey.with(wanted, trials);
+      Optional<Lacking> lacking =
+          Upgrade.plan(session.spec(), found, wanted).lacking().filter(fetched::add);
+      if (lacking.isEmpty()) {
+        return found;
+      }
+      cache.fill(lacking.get());
+    }
+  }
+
+  @Override
+  public UpgradeFindings surveyAgain(Session session, UpgradeFindings before) {
+    return look(session).with(wanted, trials);
+  }
+
+  private static UpgradeSurvey look(Session session) {
+    return UpgradeSurvey.look(
+        session.fleet(), session.cluster(), session.spec(), session.forks(), session.settling());
+  }
+
+  private ReleaseCache cache(Session session, Inventory inventory) {
+    return new ReleaseCache(
+        new Downloads(
+            new InventoryMirrors(inventory, session.cluster().coordinator().name()).sites(),
+            Path.of(wanted.folder()),
+            System.getenv(),
+            Patience.USUAL,
+            new FetchTroubles(Next.apply(), Optional.empty()),
+            Next.edit(
+                "the inventory", "mend dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
+  }
+
+  @Override
+  public Plan plan(ClusterSpec spec, UpgradeFindings found) {
+    return Upgrade.plan(spec, found, wanted).plan();
+  }
+
+  @Override
+  public ClusterState state(UpgradeFindings found) {
+    return found.state();
+  }
+
+  @Override
+  public boolean waitsForRestarts() {
+    return true;
+  }
+}

@@ -1,0 +1,5 @@
+/// `upgrade`.
+@NullMarked
+package io.kubegraft.operation.upgrade;
+
+import org.jspecify.annotations.NullMarked;

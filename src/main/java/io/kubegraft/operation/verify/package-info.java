@@ -1,0 +1,5 @@
+/// `verify`.
+@NullMarked
+package io.kubegraft.operation.verify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,70 @@
+package io.kubegraft.plan.step;
+
+import java.util.Locale;
+
+/// The parts of a plan, in the order in which a person would do them by hand. Where hosts are
+/// removed the order is that of their steps: whoever is down leaves etcd first.
+///
+/// A step needs only steps of earlier parts, or steps that stand before it in its own. A run need
+/// not wait for a whole part: each step begins when those that it names are done.
+public enum Phase {
+  PREPARE("Prepare", true),
+  ETCD("etcd", false),
+  CONTROL_PLANES("Control planes", false),
+  WORKERS("Workers", true),
+  SERVICES("Services", true),
+  PROXIES("Local proxies", true),
+  SHARED_ADDRESS("Load balancing of the API", false),
+  API_SERVERS("Existing API servers", false),
+  ENDPOINT("The API's new address", true),
+  FINISH("Finish and check", true),
+  RELEASE("Programs and images of", true),
+  ETCD_UPGRADE("etcd to", false),
+  CONTROL_PLANE_UPGRADE("Control planes to", false),
+  DNS_UPGRADE("CoreDNS to", false),
+  NODE_UPGRADE("Kubelets to", true),
+  CORDON("Cordon", true),
+  DRAIN("Drain", true),
+  STAYING_API_SERVERS("API servers that stay", false),
+  ETCD_REMOVAL("Remove from etcd", false),
+  REFERENCES("Configuration that names removed hosts", true),
+  DELETE("Delete", true),
+  CLEAN("Clean the hosts", true);
+
+  private final String title;
+  private final boolean sideBySide;
+
+  Phase(String title, boolean sideBySide) {
+    this.title = title;
+    this.sideBySide = sideBySide;
+  }
+
+  public String title() {
+    return title;
+  }
+
+  /// How programs call it: `control-planes`.
+  public String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// Whether it has its place in the order above; the others are where their steps are.
+  public boolean isOfGrowth() {
+    return compareTo(FINISH) <= 0;
+  }
+
+  /// Whether hosts leave by it, or others follow.
+  public boolean removes() {
+    return compareTo(CORDON) >= 0;
+  }
+
+  /// Whether its hosts need not wait for each other.
+  public boolean sideBySide() {
+    return sideBySide;
+  }
+
+  /// Whether its hosts take turns all the same: each gets all of its steps before the next one.
+  public boolean inTurn() {
+    return this == NODE_UPGRADE;
+  }
+}

@@ -1,0 +1,127 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.etcd.Backup;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.release.Companion;
+import io.kubegraft.release.CompanionFile;
+import io.kubegraft.release.Version;
+import java.util.List;
+
+/// The steps by which etcd, containerd, runc and CoreDNS go along with Kubernetes. Each method gets
+/// the steps that its own wait for, and returns those that the next ones must wait for.
+record CompanionSteps(
+    StepList steps, ClusterSpec spec, ClusterState state, LiveHosts hosts, CompanionWay way) {
+  List<Step> etcd(Version pass, List<Step> before) {
+    List<Step> last = before;
+    for (CompanionWay.EtcdRound round : way.etcd(pass)) {
+      StepList.Section section = steps.in(Phase.ETCD_UPGRADE, round.file().version().toString());
+      last =
+          Backup.add(section, spec, state, "there is no way back once all members are new", last)
+              .map(List::of)
+              .orElse(last);
+      for (EtcdMember member : round.servingV2()) {
+        String host = hosts.of(member).orElseThrow().name();
+        last =
+            List.of(
+                section.add(
+                    host,
+                    new UpgradeAction.EndV2(pass.toString(), member.id(), member.name()),
+                    new Disruption.Restarts("etcd", host),
+                    "an etcd 3.6 ends when any member gets a request of that API; " + meanwhile(),
+                    last));
+      }
+      for (EtcdMember member : round.members()) {
+        last = List.of(member(pass, round.file(), member, last));
+      }
+    }
+    return last;
+  }
+
+  private Step member(Version pass, CompanionFile file, EtcdMember member, List<Step> before) {
+    String host = hosts.of(member).orElseThrow().name();
+    return steps
+        .in(Phase.ETCD_UPGRADE, file.version().toString())
+        .add(
+            host,
+            new CompanionAction.Member(
+                pass.toString(),
+                member.id(),
+                member.name(),
+                file.version().toString(),
+                source(pass, file),
+                file.isImage()),
+            new Disruption.Restarts(
+                file.isImage() ? "etcd, the API server and the kubelet" : "etcd", host),
+            meanwhile(),
+            before);
+  }
+
+  /// A member that is told to end waits some 15 s for the watches of the API servers.
+  private String meanwhile() {
+    return state.etcd().quorum() == state.etcd().voters().size()
+        ? "etcd has no quorum without it: the API is away for about 20 s, longer with a large database"
+        : "the other members keep the quorum meanwhile";
+  }
+
+  private String source(Version pass, CompanionFile file) {
+    return file.isImage()
+        ? way.image(pass, file)
+        : UpgradeAction.folder(pass.toString()) + "/" + file.fileName();
+  }
+
+  List<Step> dns(Version pass, List<Step> before) {
+    return way.dns(pass)
+        .map(change ->
+            List.of(
+                steps
+                    .in(Phase.DNS_UPGRADE, change.file().version().toString())
+                    .add(
+                        state.api().coordinator(),
+                        new CompanionAction.Dns(
+                            pass.toString(),
+                            change.file().version().toString(),
+                            source(pass, change.file()),
+                            change.before()),
+                        new Disruption.Restarts("the pods of CoreDNS", "their nodes"),
+                        "old pods answer until new ones are ready",
+                        before)))
+        .orElse(before);
+  }
+
+  /// Of a drained node.
+  List<Step> runtime(Version pass, HostSpec host, List<Step> before) {
+    List<Step> last = before;
+    for (CompanionFile file : way.runtime(pass, host)) {
+      String to = file.version().toString();
+      String why = "the node is empty now, so it needs no drain of its own";
+      last =
+          List.of(
+              file.companion() == Companion.RUNC
+                  ? steps
+                      .in(Phase.NODE_UPGRADE, pass.toString())
+                      .add(
+                          host.name(),
+                          new CompanionAction.Runc(pass.toString(), to, source(pass, file)),
+                          why,
+                          last)
+                  : steps
+                      .in(Phase.NODE_UPGRADE, pass.toString())
+                      .add(
+                          host.name(),
+                          new CompanionAction.Containerd(pass.toString(), to, source(pass, file)),
+                          new Disruption.Restarts("containerd", host.name()),
+                          why,
+                          last));
+    }
+    return last;
+  }
+}

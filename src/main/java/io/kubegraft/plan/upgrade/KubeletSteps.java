@@ -1,0 +1,192 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.node.BrokenDaemonSets;
+import io.kubegraft.plan.node.Evictions;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.UpgradePath.Pass;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.ReleaseFile;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The steps of nodes whose kubelets are upgraded: cordon, drain, change, prove, uncordon.
+record KubeletSteps(
+    StepList steps,
+    UpgradeFindings found,
+    UpgradeRequest wanted,
+    LiveHosts hosts,
+    LiveVersions versions,
+    CompanionSteps companions) {
+  /// Nodes that a run has cordoned before it was cut off serve again first; one whose kubelet is
+  /// next is gone on with.
+  List<Step> unfinished(List<HostSpec> going, List<Pass> passes) {
+    Optional<Pass> next = passes.stream().findFirst().filter(pass -> !pass.controlPlanes());
+    List<HostSpec> siblings = hosts.siblings();
+    return going.stream()
+        .filter(host -> hosts.isMarked(host) || hosts.has(host, UpgradeAction.DRAINED))
+        .filter(host ->
+            next.filter(pass -> versions.isBehind(host.nodeName(), pass.version())).isEmpty())
+        .map(host ->
+            uncordon(
+                steps.in(Phase.FINISH),
+                host,
+                versions.kubelet(host.nodeName()),
+                trial(siblings, List.of(host)),
+                List.of()))
+        .toList();
+  }
+
+  /// @return the last step of each: the next version waits for all of them
+  List<Step> upgrade(Version version, List<HostSpec> going, List<Step> before) {
+    List<Step> all = new ArrayList<>(before);
+    List<Step> last = before;
+    List<List<HostSpec>> waves =
+        new Waves(hosts, found.occupancy(), wanted.atOnce())
+            .of(going.stream().filter(it -> versions.isBehind(it.nodeName(), version)).toList());
+    if (!waves.isEmpty()) {
+      // What failed after the last run's node must be well before another one is touched.
+      last = checked(version, waves.getFirst().getFirst(), List.of(), before);
+    }
+    List<HostSpec> siblings = hosts.siblings();
+    for (List<HostSpec> wave : waves) {
+      NodeTrial trial = trial(siblings, wave);
+      List<Step> ends = new ArrayList<>();
+      for (HostSpec host : wave) {
+        ends.add(kubelet(host, version, trial, last));
+        versions.kubeletReaches(host.nodeName(), version);
+      }
+      all.addAll(ends);
+      last = checked(version, wave.getLast(), wave.stream().map(HostSpec::nodeName).toList(), ends);
+      all.addAll(last);
+    }
+    return all;
+  }
+
+  /// The operator's own check, if there is one, before anybody else is touched.
+  private List<Step> checked(Version version, HostSpec host, List<String> nodes, List<Step> done) {
+    return wanted
+        .check()
+        .map(command ->
+            List.of(
+                steps
+                    .in(Phase.NODE_UPGRADE, version.toString())
+                    .add(
+                        host.name(),
+                        new UpgradeAction.Check(version.toString(), nodes, command),
+                        "you asked for it (--check)",
+                        done)))
+        .orElse(done);
+  }
+
+  /// Beside a node that is not upgraded at the same time.
+  private NodeTrial trial(List<HostSpec> siblings, List<HostSpec> wave) {
+    return NodeTrial.of(
+        wanted.skipTrial(),
+        siblings.stream()
+            .filter(host -> !wave.contains(host))
+            .findFirst()
+            .map(host -> new NodeTrial.Sibling(host.name(), host.nodeName())));
+  }
+
+  private Step kubelet(HostSpec host, Version version, NodeTrial trial, List<Step> before) {
+    String node = host.nodeName();
+    boolean minor = !versions.kubelet(node).minor().equals(version.minor());
+    boolean cordoned =
+        found
+            .state()
+            .node(node)
+            .filter(it -> it.unschedulable() && !it.labels().containsKey(UpgradeAction.LABEL))
+            .isPresent();
+    List<Step> last = before;
+    if (minor) {
+      if (!cordoned) {
+        last =
+            List.of(
+                steps
+                    .in(Phase.NODE_UPGRADE, version.toString())
+                    .add(
+                        host.name(),
+                        new UpgradeAction.Cordon(node, version.toString()),
+                        "its pods must not come back before it is ready",
+                        last));
+      }
+      List<PodInfo> pods = Evictions.leaving(found.occupancy().on(node));
+      last =
+          List.of(
+              steps
+                  .in(Phase.NODE_UPGRADE, version.toString())
+                  .add(
+                      host.name(),
+                      new UpgradeAction.Drain(node, version.toString(), wanted.eviction()),
+                      pods.isEmpty()
+                          ? Disruption.none()
+                          : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
+                      "a kubelet takes over no pods from one of another minor version",
+                      last));
+      last = companions.runtime(version, host, last);
+    }
+    Step restarted =
+        steps
+            .in(Phase.NODE_UPGRADE, version.toString())
+            .add(
+                host.name(),
+                new UpgradeAction.Kubelet(
+                    node,
+                    version.toString(),
+                    List.of(
+                        ReleaseFile.KUBELET.fileName(),
+                        ReleaseFile.KUBEADM.fileName(),
+                        ReleaseFile.KUBECTL.fileName()),
+                    pauseFlagIn(host, version)),
+                new Disruption.Restarts(
+                    minor && hosts.isControlPlane(host)
+                        ? "the kubelet and the control plane"
+                        : "the kubelet",
+                    host.name()),
+                "the API servers are at " + version + " by then",
+                last);
+    return minor && !cordoned
+        ? uncordon(
+            steps.in(Phase.NODE_UPGRADE, version.toString()),
+            host,
+            version,
+            trial,
+            List.of(restarted))
+        : restarted;
+  }
+
+  /// The first kubelet that does not know the flag is where it goes.
+  private List<String> pauseFlagIn(HostSpec host, Version version) {
+    Minor without = UpgradePath.WITHOUT_PAUSE_FLAG;
+    return Optional.ofNullable(found.kubelets().get(host.name()))
+        .filter(_ ->
+            version.minor().compareTo(without) >= 0
+                && versions.kubelet(host.nodeName()).minor().compareTo(without) < 0)
+        .map(KubeletSetup::pauseFlagIn)
+        .orElse(List.of());
+  }
+
+  private Step uncordon(
+      StepList.Section section, HostSpec host, Version version, NodeTrial trial, List<Step> after) {
+    return section.add(
+        host.name(),
+        new UpgradeAction.Uncordon(
+            host.nodeName(),
+            version.toString(),
+            BrokenDaemonSets.everywhere(found.state()),
+            wanted.daemonSets().stream().sorted().toList(),
+            trial),
+        "the next node is only touched when this one serves again",
+        after);
+  }
+}

@@ -1,0 +1,41 @@
+package io.kubegraft.session;
+
+import io.kubegraft.plan.PlanDifference;
+import io.kubegraft.problem.Code;
+
+/// A saved plan that is to be carried out: the same is planned anew, and goes on only if it comes
+/// to the very same. Who saved it has agreed to it, so nobody is asked.
+///
+/// @param file in which it was
+/// @param typed the command that carries it out
+public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
+  /// @throws RefusedException if it isn't the plan that was saved
+  Planned same(Planned now) {
+    String cluster = now.state().settings().caFingerprint();
+    if (!cluster.equals(saved.cluster())) {
+      throw refused(
+          "is for another cluster: its CA is "
+              + saved.cluster()
+              + ", and the CA of the cluster in the inventory is "
+              + cluster);
+    }
+    PlanDifference difference =
+        PlanDifference.between(saved.fingerprint(), SavedPlan.fingerprint(now.plan()));
+    if (!difference.isNone()) {
+      throw refused(
+          "no longer fits. Since it was saved ("
+              + saved.saved()
+              + "), the cluster or the inventory"
+              + " has changed:\n  "
+              + String.join("\n  ", difference.lines()));
+    }
+    return now;
+  }
+
+  private RefusedException refused(String why) {
+    return new RefusedException(
+        Code.PLAN_CHANGED,
+        "the saved plan " + file.path() + " " + why + "\nNothing was changed",
+        file.again(saved));
+  }
+}

@@ -1,0 +1,43 @@
+package io.kubegraft.session;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.problem.Next;
+import java.util.Set;
+
+/// One way to change a live cluster: what has to be known for it, and the plan that follows. {@link
+/// Change} does the rest, the same for all: it shows, asks, locks, runs and proves.
+///
+/// @param <F> what it finds
+public interface Operation<F> {
+  /// Looks at the cluster and at hosts. Changes nothing there.
+  F survey(Session session);
+
+  /// The same once more, behind the lock. It may keep what was found on hosts: each step looks at
+  /// its host again before it touches it.
+  default F surveyAgain(Session session, F before) {
+    return survey(session);
+  }
+
+  /// Pure: it asks a planner, and nobody else.
+  Plan plan(ClusterSpec spec, F found);
+
+  /// The cluster as it was found.
+  ClusterState state(F found);
+
+  /// Names of hosts or nodes that leave: the cluster is read through another one.
+  default Set<String> leaving() {
+    return Set.of();
+  }
+
+  /// Whether a run of it that was cut off may have left the only API server restarting.
+  default boolean waitsForRestarts() {
+    return false;
+  }
+
+  /// The command that shows the plan and does nothing.
+  default Next planCommand() {
+    return Next.applyWith("--plan");
+  }
+}

@@ -1,0 +1,25 @@
+package io.kubegraft.session;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.graft.trial.TrialAdmission;
+import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.plan.Plan;
+import java.util.function.Supplier;
+
+/// A plan, the cluster that it was made for, and how it is made once more.
+public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
+  public static <F> Planned of(Operation<F> operation, Session session) {
+    return of(operation, session, operation.survey(session));
+  }
+
+  private static <F> Planned of(Operation<F> operation, Session session, F found) {
+    Plan plan = operation.plan(session.spec(), found);
+    LiveCluster cluster = session.cluster();
+    return new Planned(
+        TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
+            .map(plan::with)
+            .orElse(plan),
+        operation.state(found),
+        () -> of(operation, session, operation.surveyAgain(session, found)));
+  }
+}

@@ -1,0 +1,85 @@
+package io.kubegraft.graft.step;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ManagedFileTest {
+  private static final String PATH = "/etc/program.conf";
+
+  @TempDir Path root;
+  private RootedHost host;
+  private ManagedFile file;
+  private final List<String> loaded = new ArrayList<>();
+
+  @BeforeEach
+  void aFile() {
+    host = new RootedHost("node1", root);
+    host.file(PATH, "old");
+    file = new ManagedFile(host, PATH, Code.PROXY);
+  }
+
+  private void load() {
+    if (file.text().equals("bad")) {
+      throw new StepException(Code.PROXY, "node1: line 1 is wrong", Next.none());
+    }
+    loaded.add(file.text());
+  }
+
+  @Test
+  void aTextThatIsRefusedIsTakenBack() {
+    assertThatThrownBy(() -> file.change("bad", this::load))
+        .hasMessageContainingAll("line 1 is wrong", "The old file was put back, and is loaded");
+
+    assertThat(loaded).containsExactly("old");
+    assertThat(file.isLoadDue()).isFalse();
+  }
+
+  @Test
+  void aRunThatEndsBeforeTheLoadLeavesItDueAndTheNextOneDoesIt() {
+    assertThatThrownBy(() ->
+            file.change(
+                "new",
+                () -> {
+                  throw new IllegalStateException("killed");
+                }))
+        .hasMessage("killed");
+    assertThat(file.isLoadDue()).isTrue();
+    assertThat(host.text(PATH + ManagedFile.LOADED)).isEqualTo("old");
+
+    file.change("new", this::load);
+
+    assertThat(loaded).containsExactly("new");
+    assertThat(file.isLoadDue()).isFalse();
+  }
+
+  @Test
+  void aLinkStaysALink() throws IOException {
+    Files.createSymbolicLink(host.path("/etc/link.conf"), host.path(PATH));
+
+    new ManagedFile(host, "/etc/link.conf", Code.PROXY).replace("new");
+
+    assertThat(host.path("/etc/link.conf")).isSymbolicLink();
+    assertThat(host.text(PATH)).isEqualTo("new");
+  }
+
+  @Test
+  void whoHasMountedTheFileSeesTheChange() throws IOException {
+    Path same = Files.createLink(root.resolve("mounted"), host.path(PATH));
+
+    file.mounted().change("new", this::load);
+
+    assertThat(same).hasContent("new");
+  }
+}
