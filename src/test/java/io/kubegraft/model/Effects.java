@@ -1,0 +1,398 @@
+package io.kubegraft.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.model.ModelCluster.Member;
+import io.kubegraft.plan.etcd.QuorumRule;
+import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.Outdated;
+import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.RecoveryAction;
+import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.release.Minor;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// What each kind of step does to a {@link ModelCluster}: a list of changes, between any two of
+/// which a run may be killed. A step asks the rules that its class in `graft` asks, and fails as
+/// that would. What must never happen, whatever is asked, is an assertion.
+final class Effects {
+  private static final Runnable NOTHING = () -> {};
+
+  private final ModelCluster cluster;
+  private final Step step;
+  private final Machine host;
+
+  /// Throws unless the other API servers that the run relies on, and all of etcd, are healthy.
+  private final Runnable healthGate;
+
+  Effects(ModelCluster cluster, Step step, Runnable healthGate) {
+    this.cluster = cluster;
+    this.step = step;
+    this.host = cluster.machine(step.host());
+    this.healthGate = healthGate;
+  }
+
+  static StepException failure(String why) {
+    return new StepException(Code.NOT_WELL, why, Next.apply());
+  }
+
+  private static void refuse(Optional<String> why) {
+    why.ifPresent(what -> {
+      throw failure(what);
+    });
+  }
+
+  /// Empty if there is nothing to do.
+  List<Runnable> changes() {
+    return switch (step.action()) {
+      case Action.Prepare _,
+          Action.InstallPackages _,
+          Action.StartRuntime _,
+          Action.LoadImages _,
+          Action.Finish _,
+          Action.RequestServing _,
+          Action.EnableService _ ->
+          List.of(NOTHING);
+      case Action.CopyNodeFiles files ->
+          List.of(() -> copyNodeFiles(cluster.machine(files.donor())));
+      case Action.Join join ->
+          host.registered && host.joined
+              ? List.of()
+              : List.of(
+                  () -> host.ca = true,
+                  () -> host.joined = true,
+                  () -> register(join.taints(), false, "https://" + join.endpoint()));
+      case Action.FollowSiblings siblings ->
+          List.of(() ->
+              host.kubeconfigs.put(
+                  Machine.KUBELET_CONF, cluster.stacked ? cluster.clusterInfo : siblings.server()));
+      case Action.VerifyNode _ ->
+          List.of(() -> {
+            assertThat(host.registered).as("it is a node").isTrue();
+            host.taints.remove(Grafting.TAINT);
+          });
+      case Action.OwnName _ -> List.of(() -> host.ownName = true);
+      case Action.AddLocalProxy proxy -> List.of(() -> host.upstreams = proxy.servers());
+      case EtcdAction action -> ofEtcd(action);
+      case ControlPlaneAction action -> ofControlPlane(action);
+      case RemovalAction action -> ofRemoval(action);
+      case UpgradeAction action -> ofUpgrade(action);
+      case RecoveryAction action -> ofRecovery(action);
+    };
+  }
+
+  private void copyNodeFiles(Machine donor) {
+    if (!host.nodeFiles || !host.joined) {
+      host.upstreams = donor.upstreams;
+    }
+    host.nodeFiles = true;
+    host.containerd = donor.containerd;
+  }
+
+  private void register(List<String> taints, boolean controlPlane, String server) {
+    assertThat(host.nodeFiles).as("it has a node's files").isTrue();
+    cluster.register(host, controlPlane);
+    host.taints.addAll(taints);
+    host.taints.add(Grafting.TAINT);
+    host.kubeconfigs.put(Machine.KUBELET_CONF, server);
+  }
+
+  private List<Runnable> ofEtcd(EtcdAction action) {
+    return switch (action) {
+      case EtcdAction.Preflight _ -> List.of(NOTHING);
+      case EtcdAction.Snapshot _ -> List.of(() -> cluster.snapshots++);
+      case EtcdAction.Certificates _ -> List.of(() -> host.etcdCertificates = true);
+      case EtcdAction.CopyEtcd _ -> List.of(() -> host.etcdFiles = true);
+      case EtcdAction.PeerList list -> List.of(() -> host.peers = list.peers());
+      case EtcdAction.AddLearner learner ->
+          List.of(
+              () -> addLearner(learner.name()),
+              () -> {
+                assertThat(host.etcdFiles && host.etcdCertificates)
+                    .as("there is an etcd to start")
+                    .isTrue();
+                cluster.startMember(member(), learner.name());
+              });
+      case EtcdAction.Promote _ ->
+          cluster.memberOn(host).filter(it -> !it.learner).isPresent()
+              ? List.of()
+              : List.of(this::promote);
+      case EtcdAction.TakeBack _ -> List.of(this::takeBack);
+    };
+  }
+
+  private Member member() {
+    return cluster.memberOn(host).orElseThrow(() -> failure(host.name + " has no member"));
+  }
+
+  private void addLearner(String name) {
+    if (cluster.memberOn(host).isEmpty()) {
+      refuse(QuorumRule.mayAddLearner(Looks.etcd(cluster), name, host.peerUrl()));
+      cluster.addLearner(host);
+    }
+  }
+
+  private void promote() {
+    refuse(QuorumRule.mayPromote(Looks.etcd(cluster), member().id));
+    member().learner = false;
+  }
+
+  private void takeBack() {
+    cluster
+        .memberOn(host)
+        .filter(member -> member.learner)
+        .ifPresent(member -> {
+          refuse(QuorumRule.mayTakeBack(Looks.etcd(cluster), member.id, member.peerUrl));
+          cluster.members.remove(member);
+          host.cleanMember();
+        });
+  }
+
+  private List<Runnable> ofControlPlane(ControlPlaneAction action) {
+    return switch (action) {
+      case ControlPlaneAction.Balancer _,
+          ControlPlaneAction.KeepalivedPeers _,
+          ControlPlaneAction.ShareAddress _ ->
+          List.of(NOTHING);
+      case ControlPlaneAction.CopyShared _ -> List.of(() -> host.ca = true);
+      case ControlPlaneAction.ClusterInfo info ->
+          List.of(() -> cluster.clusterInfo = info.server());
+      case ControlPlaneAction.KubeProxy proxy ->
+          List.of(() -> cluster.kubeProxyServer = proxy.server());
+      case ControlPlaneAction.Kubeconfigs files -> point(files.servers());
+      case ControlPlaneAction.FollowEndpoint follow -> point(follow.servers());
+      case ControlPlaneAction.NameApiServer name -> List.of(() -> host.sans.add(name.name()));
+      case ControlPlaneAction.UpdateProxy proxy -> List.of(() -> lead(proxy.servers()));
+      case ControlPlaneAction.HaproxyServers proxy -> List.of(() -> lead(proxy.servers().values()));
+      case ControlPlaneAction.KubeadmConfig config ->
+          List.of(() -> {
+            cluster.etcdEndpoints = config.etcdEndpoints();
+            cluster.certSans.removeAll(config.dropSans());
+            cluster.certSans.addAll(config.addSans());
+            cluster.endpoint = config.endpoint().or(() -> cluster.endpoint);
+          });
+      case ControlPlaneAction.MarkOutdated mark ->
+          List.of(() ->
+              mark.nodes()
+                  .forEach(node ->
+                      cluster
+                          .machine(node)
+                          .labels
+                          .compute(Outdated.LABEL, (_, _) -> mark.outdated() ? "" : null)));
+      case ControlPlaneAction.UpdateApiServer update ->
+          isUpToDate(update)
+              ? List.of()
+              : List.of(
+                  () -> {
+                    healthGate.run();
+                    host.sans.addAll(update.sans());
+                  },
+                  () -> ask(update.etcdServers()));
+      case ControlPlaneAction.JoinControlPlane join -> joinAsControlPlane(join);
+    };
+  }
+
+  private List<Runnable> point(Map<String, String> servers) {
+    return new TreeMap<>(servers)
+        .entrySet().stream()
+            .<Runnable>map(file -> () -> host.kubeconfigs.put(file.getKey(), file.getValue()))
+            .toList();
+  }
+
+  private void lead(Collection<String> servers) {
+    if (!host.upstreams.isEmpty()) {
+      host.upstreams = servers.stream().sorted().toList();
+    }
+  }
+
+  private boolean isUpToDate(ControlPlaneAction.UpdateApiServer update) {
+    return host.sans.containsAll(update.sans())
+        && Set.copyOf(host.asks).equals(Set.copyOf(update.etcdServers()));
+  }
+
+  private void ask(List<String> etcdServers) {
+    if (!Set.copyOf(host.asks).equals(Set.copyOf(etcdServers))) {
+      assertThat(step.disrupts())
+          .as("a restart that the plan names")
+          .isInstanceOf(Disruption.Restarts.class);
+      host.asks = etcdServers;
+    }
+  }
+
+  private List<Runnable> joinAsControlPlane(ControlPlaneAction.JoinControlPlane join) {
+    if (cluster.serves(host) && host.isControlPlane()) {
+      return List.of();
+    }
+    List<Runnable> changes = new ArrayList<>(List.of(healthGate, () -> host.manifests = true));
+    if (join.stacked()) {
+      changes.add(() -> addLearner(host.name));
+    }
+    changes.add(() -> register(join.taints(), false, ModelCluster.LOCAL));
+    if (join.stacked()) {
+      changes.add(() -> cluster.startMember(member(), host.name));
+      changes.add(() -> {
+        if (member().learner) {
+          promote();
+        }
+      });
+    }
+    changes.add(() -> cluster.startServer(host));
+    changes.add(() -> {
+      cluster.register(host, true);
+      host.kubeconfigs.put(Machine.ADMIN_CONF, ModelCluster.LOCAL);
+    });
+    return changes;
+  }
+
+  private List<Runnable> ofRemoval(RemovalAction action) {
+    return switch (action) {
+      case RemovalAction.LeaveAddress _ -> List.of(NOTHING);
+      case RemovalAction.Cordon _ -> List.of(() -> host.cordoned = true);
+      case RemovalAction.Drain _ -> List.of(this::drain);
+      case RemovalAction.StopControlPlane _ -> List.of(this::stop);
+      case RemovalAction.ForgetNode _ -> List.of(host::unregister);
+      case RemovalAction.DeleteNode _ -> List.of(this::stop, host::unregister);
+      case RemovalAction.CleanHost _ ->
+          List.of(() -> {
+            assertThat(host.registered).as("it is still a node").isFalse();
+            host.cleanNode();
+          });
+      case RemovalAction.RemoveMember member ->
+          cluster.members.stream().noneMatch(it -> it.id.equals(member.id()))
+              ? List.of()
+              : List.of(
+                  () -> host.dataMarked |= !member.dead(),
+                  () -> {
+                    refuse(
+                        QuorumRule.mayRemove(
+                            Looks.etcd(cluster), member.id(), member.name(), member.peerUrl()));
+                    cluster.members.remove(member());
+                    host.etcdRuns = false;
+                  });
+      case RemovalAction.CleanMember clean ->
+          List.of(() -> {
+            assertThat(cluster.memberOn(host)).as("a member whose data are deleted").isEmpty();
+            host.cleanMember();
+            host.etcdCertificates = clean.nodeStays();
+          });
+    };
+  }
+
+  private void drain() {
+    assertThat(host.cordoned).as("it is cordoned").isTrue();
+    host.drained = true;
+  }
+
+  private void stop() {
+    host.stillReady = host.isReady();
+    host.kubeletRuns = host.serverRuns = false;
+  }
+
+  private List<Runnable> ofUpgrade(UpgradeAction action) {
+    return switch (action) {
+      case UpgradeAction.SendRelease _,
+          UpgradeAction.CopyRelease _,
+          UpgradeAction.Check _,
+          CompanionAction.Runc _ ->
+          List.of(NOTHING);
+      case CompanionAction.Dns dns -> List.of(() -> cluster.dns = dns.source());
+      case UpgradeAction.EndV2 _ ->
+          List.of(() -> {
+            restartMember();
+            host.servesV2 = false;
+          });
+      case CompanionAction.Member member -> List.of(() -> upgradeMember(member.to().substring(1)));
+      case UpgradeAction.ControlPlane plane ->
+          List.of(
+              () -> {
+                healthGate.run();
+                host.server = plane.version();
+              },
+              () -> {
+                cluster.version = plane.first() ? plane.version() : cluster.version;
+                assertThat(cluster.version).as("kubeadm-config").isEqualTo(plane.version());
+              },
+              () -> {
+                if (cluster.machines(Machine::isControlPlane).stream()
+                    .allMatch(it -> it.server.equals(plane.version()))) {
+                  cluster.kubeProxy = plane.version();
+                }
+              });
+      case UpgradeAction.Cordon _ ->
+          List.of(() -> {
+            host.cordoned = true;
+            host.labels.put(UpgradeAction.LABEL, "");
+          });
+      case UpgradeAction.Drain _ -> List.of(this::drain);
+      case CompanionAction.Containerd runtime ->
+          List.of(() -> {
+            assertThat(host.drained).as("no pods run under the containerd that restarts").isTrue();
+            host.containerd = runtime.to().substring(1);
+          });
+      case UpgradeAction.Kubelet kubelet ->
+          List.of(() -> {
+            assertThat(host.drained || Minor.in(host.kubelet).equals(Minor.in(kubelet.version())))
+                .as("no pods run under a kubelet that changes its minor version")
+                .isTrue();
+            host.kubelet = kubelet.version();
+          });
+      case UpgradeAction.Uncordon _ ->
+          List.of(() -> {
+            host.cordoned = host.drained = false;
+            host.labels.remove(UpgradeAction.LABEL);
+          });
+    };
+  }
+
+  private void restartMember() {
+    refuse(QuorumRule.mayRestart(Looks.etcd(cluster), member().id));
+  }
+
+  private void upgradeMember(String to) {
+    restartMember();
+    if (to.startsWith("3.6.")) {
+      assertThat(cluster.members)
+          .as("beside etcd 3.6")
+          .noneMatch(it -> it.host.servesV2 || it.host.etcd.equals("3.5.16"));
+    }
+    host.etcd = to;
+  }
+
+  private List<Runnable> ofRecovery(RecoveryAction action) {
+    return switch (action) {
+      case RecoveryAction.RestoreSnapshot _ ->
+          throw new AssertionError("a member with data is left");
+      case RecoveryAction.StandAside _ ->
+          List.of(() -> host.etcdRuns = false, () -> host.etcdData = false);
+      case RecoveryAction.CopyData _ ->
+          List.of(() -> host.etcdRuns = false, () -> host.dataCopied = true);
+      case RecoveryAction.BecomeAlone _ ->
+          List.of(
+              () -> {
+                assertThat(host.dataCopied).as("its data are copied").isTrue();
+                assertThat(cluster.machines(it -> it.on && it.etcdRuns && !it.equals(host)))
+                    .as("other members that run")
+                    .isEmpty();
+                cluster.members.removeIf(member -> !member.host.equals(host));
+              },
+              () -> host.etcdRuns = true,
+              () -> host.peers = cluster.peers());
+      case RecoveryAction.Follow follow -> List.of(() -> host.asks = follow.etcdServers());
+    };
+  }
+}

@@ -1,0 +1,154 @@
+package io.kubegraft.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.model.Task.Planned;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Every operation, on clusters of many shapes, by runs that are killed anywhere and with hosts
+/// that die for a while: the {@link Laws} hold all the way, the next run always goes on, and in the
+/// end the wish has come true and the plan is empty. `-Dkubegraft.seed=N` begins with another seed.
+class ModelTest {
+  private static final long FIRST = Long.getLong("kubegraft.seed", 1);
+  private static final int SEEDS = Integer.getInteger("kubegraft.seeds", 170);
+  private static final int MOST_FAULTS = 4;
+
+  /// Each with the kinds of steps that must have come up: else its seeds prove too little.
+  static Stream<Arguments> operations() {
+    return Stream.of(
+        operation(
+            "apply", Task::grow, "learner promote join apiserver proxy haproxy take-back verify"),
+        operation(
+            "remove",
+            Task::remove,
+            "drain forget stop etcd-remove etcd-clean apiserver kubeconfigs delete clean"),
+        operation("replace", Task::replace, "learner join forget stop etcd-remove delete"),
+        operation(
+            "endpoint",
+            Task::endpoint,
+            "certificate local-proxy own-name endpoint kube-proxy kubeadm-config"),
+        operation(
+            "upgrade",
+            Task::upgrade,
+            "etcd-v2-off new-etcd control-plane new-coredns new-containerd new-kubelet uncordon"),
+        operation("recover", Task::recover, "stand-aside copy-data alone follow"));
+  }
+
+  private static Arguments operation(String name, Function<Random, Task> tasks, String kinds) {
+    return Arguments.of(Named.of(name, tasks), kinds.split(" "));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("operations")
+  void theLawsHoldAndTheWishComesTrue(Function<Random, Task> tasks, String[] kinds) {
+    Set<String> done = new TreeSet<>();
+    List<AssertionError> broken = new ArrayList<>();
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+      // Neighbouring seeds of Random begin alike.
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      List<String> log = new ArrayList<>();
+      try {
+        carryOut(tasks.apply(random), random, log);
+      } catch (AssertionError | RuntimeException e) {
+        broken.add(
+            new AssertionError(
+                "seed %d: %s\n  %s".formatted(seed, e.getMessage(), String.join("\n  ", log)), e));
+      }
+      log.stream()
+          .filter(line -> line.startsWith("after "))
+          .forEach(line -> done.add(line.split("[ /]")[1]));
+    }
+    if (!broken.isEmpty()) {
+      broken.sort(Comparator.comparingInt(it -> String.valueOf(it.getMessage()).length()));
+      throw new AssertionError(
+          "%d seeds fail; the shortest story is of %s"
+              .formatted(broken.size(), broken.getFirst().getMessage()),
+          broken.getFirst().getCause());
+    }
+    assertThat(done).contains(kinds);
+  }
+
+  private static void carryOut(Task task, Random random, List<String> log) {
+    log.add(task.cluster().toString());
+    Optional<Planned> planned =
+        task.planner()
+            .get()
+            .filter(it -> it.plan().refusals().isEmpty() && it.plan().leftOut().isEmpty());
+    if (planned.isEmpty()) {
+      return;
+    }
+    for (int faults = random.nextInt(MOST_FAULTS + 1); faults > 0; faults--) {
+      withAFault(task, planned.orElseThrow(), random, log);
+      planned = Optional.of(accepted(task));
+    }
+    assertThat(run(task, planned.orElseThrow(), log).carryOut(random))
+        .as("a run without faults does all its steps")
+        .isTrue();
+    assertThat(accepted(task).plan().steps()).extracting(Step::id).as("the second plan").isEmpty();
+    task.reached().run();
+  }
+
+  private static Planned accepted(Task task) {
+    Planned planned =
+        task.planner().get().orElseThrow(() -> new AssertionError("no API server answers"));
+    assertThat(planned.plan().refusals())
+        .extracting(Refusal::what)
+        .as("what our own run began is refused")
+        .isEmpty();
+    assertThat(planned.plan().leftOut())
+        .extracting(LeftOut::what)
+        .as("left out after our own run")
+        .isEmpty();
+    return planned;
+  }
+
+  private static void withAFault(Task task, Planned planned, Random random, List<String> log) {
+    ModelRun run = run(task, planned, log);
+    int moment = 1 + random.nextInt(1 + planned.plan().steps().size() * 3 / 2);
+    if (random.nextInt(3) > 0) {
+      run.killAt(moment);
+      run.carryOut(random);
+      if (random.nextBoolean()) {
+        task.cluster().machines.values().forEach(host -> host.stillReady = false);
+      }
+      return;
+    }
+    List<Machine> on = task.cluster().machines(host -> host.on);
+    Machine dying = on.get(random.nextInt(on.size()));
+    run.at(
+        moment,
+        () -> {
+          log.add(dying.name + " dies");
+          dying.on = false;
+        });
+    run.carryOut(random);
+    // A recovery is told which hosts are lost for good: one that is only away would be taken for
+    // that.
+    if (planned.state().isPresent()) {
+      task.planner().get().ifPresent(meanwhile -> run(task, meanwhile, log).carryOut(random));
+    }
+    log.add(dying.name + " is back");
+    dying.on = true;
+  }
+
+  private static ModelRun run(Task task, Planned planned, List<String> log) {
+    log.add("-- a run of " + planned.plan().steps().size() + " steps");
+    return new ModelRun(task.cluster(), planned.plan(), planned.state(), task.leaving(), log);
+  }
+}

@@ -1,0 +1,269 @@
+package io.kubegraft.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.Role;
+import io.kubegraft.operation.endpoint.SetEndpoint;
+import io.kubegraft.operation.grow.Grow;
+import io.kubegraft.operation.remove.Remove;
+import io.kubegraft.operation.replace.Replace;
+import io.kubegraft.operation.upgrade.UpgradeCluster;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.recovery.Recovery;
+import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.plan.upgrade.WantedVersion;
+import io.kubegraft.release.Companions;
+import io.kubegraft.session.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// Something that an operator wants of a {@link ModelCluster}. Each operation has a method here
+/// that makes such a wish from a seed.
+///
+/// @param leaving hosts that may be stopped and removed
+/// @param planner gives the plan for the cluster as it is; empty while no API server answers
+/// @param reached asserts that the wish has come true
+record Task(
+    ModelCluster cluster,
+    Set<String> leaving,
+    Supplier<Optional<Planned>> planner,
+    Runnable reached) {
+  private static final Eviction EVICTION = new Eviction(false, false, 300);
+  private static final UpgradeWorld FOLDER =
+      new UpgradeWorld("v1.30.1")
+          .has(
+              IntStream.rangeClosed(30, 37)
+                  .mapToObj(minor -> "v1." + minor + ".3")
+                  .toArray(String[]::new))
+          .withOldCompanions();
+
+  /// @param state empty for a recovery
+  record Planned(Plan plan, Optional<ClusterState> state) {}
+
+  /// As a session does: through the first control plane that answers, those that leave last.
+  private static <F> Task of(
+      ModelCluster cluster, Operation<F> operation, Function<Looks, F> survey, Runnable reached) {
+    ClusterSpec spec = cluster.spec();
+    return new Task(
+        cluster,
+        operation.leaving(),
+        () ->
+            cluster.machines(cluster::serves).stream()
+                .map(host -> host.name)
+                .min(Comparator.comparing(operation.leaving()::contains))
+                .map(coordinator -> survey.apply(new Looks(cluster, spec, coordinator)))
+                .map(found ->
+                    new Planned(operation.plan(spec, found), Optional.of(operation.state(found)))),
+        () -> {
+          reached.run();
+          Laws.allAgrees(cluster);
+        });
+  }
+
+  static Task grow(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    for (int i = random.nextInt(3); i >= 0; i--) {
+      // Names come before those of the cluster, or after them.
+      Machine host =
+          cluster.add(
+              (random.nextBoolean() ? "a-" : "x-") + i,
+              random.nextBoolean() ? Role.CONTROL_PLANE : Role.WORKER);
+      if (!cluster.stacked && random.nextBoolean()) {
+        host.roles.add(Role.ETCD);
+      }
+    }
+    Scope scope =
+        new Scope(Optional.empty(), Optional.empty(), new Scope.Accepted(true, false, Set.of()));
+    return of(
+        cluster,
+        new Grow(scope),
+        looks -> looks.growth(scope),
+        () -> cluster.machines.values().forEach(host -> hasItsRoles(cluster, host)));
+  }
+
+  private static void hasItsRoles(ModelCluster cluster, Machine host) {
+    boolean controlPlane = host.roles.contains(Role.CONTROL_PLANE);
+    assertThat(List.of(host.registered, host.isControlPlane(), cluster.memberOn(host).isPresent()))
+        .as("%s is a node, a control plane, a member", host.name)
+        .containsExactly(
+            controlPlane || host.roles.contains(Role.WORKER),
+            controlPlane,
+            cluster.stacked ? controlPlane : host.roles.contains(Role.ETCD));
+  }
+
+  static Task remove(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    List<String> names = new ArrayList<>(cluster.machines.keySet());
+    Collections.shuffle(names, random);
+    RemovalRequest request =
+        request(
+            cluster,
+            names.subList(0, 1 + random.nextInt(2)),
+            random.nextInt(6) == 0 ? RemovalRequest.Part.ETCD : RemovalRequest.Part.ALL,
+            random.nextInt(3) == 0);
+    return of(
+        cluster,
+        new Remove(request),
+        looks -> looks.removal(request),
+        () -> request.names().forEach(name -> hasLeft(cluster, cluster.machine(name), request)));
+  }
+
+  private static RemovalRequest request(
+      ModelCluster cluster, List<String> names, RemovalRequest.Part part, boolean dead) {
+    boolean offline = dead && part == RemovalRequest.Part.ALL;
+    names.forEach(name -> cluster.machine(name).on = !offline);
+    return new RemovalRequest(
+        names, part, EVICTION, RemovalRequest.Accepted.NOTHING.with(true, true), offline);
+  }
+
+  private static void hasLeft(ModelCluster cluster, Machine host, RemovalRequest request) {
+    boolean whole = request.part() == RemovalRequest.Part.ALL;
+    assertThat(cluster.memberOn(host).isPresent() || (whole && host.registered))
+        .as("%s is in the cluster", host.name)
+        .isFalse();
+    assertThat(host.on && (host.etcdData || (whole && host.joined)))
+        .as("%s has the cluster's data or keys", host.name)
+        .isFalse();
+  }
+
+  static Task replace(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    Machine old =
+        List.copyOf(cluster.machines.values()).get(random.nextInt(cluster.machines.size()));
+    Machine newcomer =
+        cluster.add(random.nextBoolean() ? "a-new" : "x-new", old.roles.toArray(Role[]::new));
+    RemovalRequest request =
+        request(cluster, List.of(old.name), RemovalRequest.Part.ALL, random.nextInt(3) == 0);
+    Replace replace = new Replace(request, newcomer.name, Scope.Accepted.NOTHING);
+    ClusterSpec spec = cluster.spec();
+    return of(
+        cluster,
+        replace,
+        looks ->
+            replace.survey(
+                spec,
+                looks.removal(request),
+                asked -> looks.growth(asked.spec(), asked.state(), asked.scope())),
+        () -> {
+          hasLeft(cluster, old, request);
+          hasItsRoles(cluster, newcomer);
+        });
+  }
+
+  /// Of a plain `kubeadm init`.
+  static Task endpoint(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, true);
+    String first = "https://" + cluster.machine("cp-0").address() + ":6443";
+    cluster.endpoint = Optional.empty();
+    cluster.clusterInfo = cluster.kubeProxyServer = first;
+    for (Machine host : cluster.machines.values()) {
+      host.kubeconfigs.replaceAll((_, _) -> first);
+      host.sans.remove("api.example.org");
+    }
+    String url = "https://api.example.org:6443";
+    return of(
+        cluster,
+        new SetEndpoint("api.example.org:6443", random.nextBoolean()),
+        Looks::endpoint,
+        () -> {
+          assertThat(
+                  List.of(
+                      "https://" + cluster.endpoint.orElse(""),
+                      cluster.clusterInfo,
+                      cluster.kubeProxyServer))
+              .containsOnly(url);
+          assertThat(cluster.machines(Machine::isControlPlane))
+              .allMatch(host -> host.sans.contains("api.example.org"));
+          assertThat(cluster.machines(host -> !host.isControlPlane()))
+              .allMatch(host -> host.kubeconfigs.containsValue(url));
+        });
+  }
+
+  static Task upgrade(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, false);
+    int from = 30 + random.nextInt(6);
+    int last = Math.clamp(from + random.nextInt(5), 31, 37);
+    cluster.version = cluster.kubeProxy = "v1." + from + ".1";
+    boolean oldCompanions = from < 35 && random.nextInt(3) > 0;
+    for (Machine host : cluster.machines.values()) {
+      host.kubelet = host.server = cluster.version;
+      host.containerd = oldCompanions ? "1.7.23" : host.containerd;
+      host.etcd = oldCompanions ? "3.5.16" : host.etcd;
+      host.servesV2 = oldCompanions;
+    }
+    String to = "v1." + last + ".3";
+    UpgradeRequest wanted =
+        new UpgradeRequest(
+            WantedVersion.parse(to).orElseThrow(),
+            "releases",
+            Companions.USUAL,
+            Optional.empty(),
+            1 + random.nextInt(2),
+            Optional.empty(),
+            EVICTION,
+            true,
+            Set.of(),
+            Set.of(),
+            false);
+    return of(
+        cluster,
+        new UpgradeCluster(wanted, Optional.empty()),
+        looks -> looks.upgrade(FOLDER),
+        () -> {
+          assertThat(List.of(cluster.version, cluster.kubeProxy)).containsOnly(to);
+          assertThat(cluster.machines(host -> host.registered))
+              .allMatch(host ->
+                  host.kubelet.equals(to)
+                      && (last < 36 || host.containerd.equals("2.3.8"))
+                      && (!host.manifests || host.server.equals(to)));
+          assertThat(cluster.members)
+              .allMatch(member -> last < 35 || member.host.etcd.startsWith("3.6."));
+        });
+  }
+
+  static Task recover(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    List<ModelCluster.Member> members = new ArrayList<>(cluster.members);
+    Collections.shuffle(members, random);
+    members.subList(0, (members.size() + 1) / 2).forEach(member -> member.host.on = false);
+    ClusterSpec spec = cluster.spec();
+    Supplier<Optional<Planned>> planner =
+        () -> {
+          EtcdSurvey survey = Looks.remains(cluster);
+          Plan plan = Recovery.of(spec, survey).plan(survey);
+          // Its way to say that nothing is left to do.
+          boolean done =
+              plan.refusals().stream().anyMatch(it -> it.what().contains("nothing to recover"));
+          return Optional.of(
+              new Planned(
+                  done ? new Plan(List.of(), List.of(), List.of(), List.of(), plan.opens()) : plan,
+                  Optional.empty()));
+        };
+    return new Task(
+        cluster,
+        Set.of(),
+        planner,
+        () -> {
+          assertThat(cluster.members)
+              .singleElement()
+              .matches(member -> member.isUp() && member.host.etcdData);
+          assertThat(cluster.machines(host -> host.on && host.manifests && !cluster.stacked))
+              .allMatch(cluster::serves);
+        });
+  }
+}
