@@ -2,12 +2,15 @@ package io.kubegraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.plan.step.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,13 +69,54 @@ class DocsTest {
 
   @Test
   void everyPageIsInTheIndex() throws IOException {
-    String index = Files.readString(Path.of("docs/README.md"));
+    String index = Files.readString(Path.of("README.md"));
     try (Stream<Path> docs = Files.list(Path.of("docs"))) {
       assertThat(
               docs.map(page -> page.getFileName().toString())
                   .filter(name -> name.endsWith(".md") && !name.equals("README.md")))
-          .allSatisfy(name -> assertThat(index).contains("(" + name + ")"));
+          .allSatisfy(name -> assertThat(index).contains("(docs/" + name + ")"));
     }
+  }
+
+  @Test
+  void thePageOnJsonListsTheKindsOfStepsAndThePhasesThatThereAre() throws IOException {
+    Set<String> kinds = new TreeSet<>();
+    try (Stream<Path> files = Files.list(Path.of("src/main/java/io/kubegraft/plan/step"))) {
+      for (Path file : files.toList()) {
+        Pattern.compile("new Handling\\(([^,]*),")
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(found -> kinds.addAll(between('"', found.group(1))));
+      }
+    }
+
+    assertThat(listedAs("kind")).containsExactlyInAnyOrderElementsOf(kinds);
+    assertThat(listedAs("phase"))
+        .containsExactlyInAnyOrderElementsOf(Stream.of(Phase.values()).map(Phase::id).toList());
+  }
+
+  private static List<String> listedAs(String field) throws IOException {
+    String start = "| `" + field + "` |";
+    return between(
+        '`',
+        Files.readAllLines(Path.of("docs/json.md")).stream()
+            .filter(line -> line.startsWith(start))
+            .findFirst()
+            .orElseThrow()
+            .substring(start.length()));
+  }
+
+  private static List<String> between(char quote, String text) {
+    return Pattern.compile("%1$s(.*?)%1$s".formatted(quote))
+        .matcher(text)
+        .results()
+        .map(found -> found.group(1))
+        .toList();
+  }
+
+  @Test
+  void theArchitectureIsReadInOneSitting() throws IOException {
+    assertThat(Files.size(Path.of("docs/architecture.md"))).isLessThanOrEqualTo(12_000);
   }
 
   @Test

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
     name = "kubegraft",
     description = {
-      "Adds nodes to live Kubernetes clusters, removes and replaces them, over SSH, from your"
-          + " Ansible inventory.",
+      "Adds, removes, replaces and upgrades the nodes of live Kubernetes clusters, over SSH, from"
+          + " your Ansible inventory.",
       "Without a cluster: ./kubegraft demo, in a checkout of the sources, creates one and grows it."
     },
     mixinStandardHelpOptions = true,
@@ -40,7 +40,7 @@ import picocli.CommandLine.Command;
     exitCodeList = {
       "0:everything was done, or there was nothing to do",
       "1:a bug in kubegraft, or standard output can't be written (a full disk)",
-      "2:--detailed-exitcode with plan, remove --plan or recover --plan: there is"
+      "2:--detailed-exitcode with plan or --plan: there is"
           + " something to do; check: --fix can fix everything that is wrong",
       "3:the inventory or the command line is wrong; no host was contacted",
       "4:refused: the plan is refused, the cluster can't be read, another run is"

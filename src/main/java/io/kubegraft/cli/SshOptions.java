@@ -81,8 +81,8 @@ final class SshOptions implements HostLogins {
       defaultValue = "1",
       converter = WholeNumber.class,
       description =
-          "For slow hosts: multiply every time limit by N, except those of --timeout and"
-              + " --drain-timeout (default: ${DEFAULT-VALUE}).")
+          "For slow hosts: wait N times as long for steps, scripts, the API and etcd (default:"
+              + " ${DEFAULT-VALUE}).")
   private int timeoutFactor = 1;
 
   /// What was asked for, by the variable that could have given it: nobody is asked twice.

@@ -35,7 +35,7 @@ final class Handshake {
         plain.connect(
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), localPort),
             (int) TimeLimits.stretched(limit).toMillis());
-        plain.setSoTimeout((int) limit.toMillis());
+        plain.setSoTimeout((int) TimeLimits.stretched(limit).toMillis());
         try (SSLSocket socket =
             (SSLSocket)
                 context.getSocketFactory().createSocket(plain, "127.0.0.1", localPort, true)) {

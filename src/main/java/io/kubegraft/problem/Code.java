@@ -26,7 +26,7 @@ public enum Code {
   INVENTORY_CONTRADICTS(
       Group.TYPED,
       "A variable contradicts the live cluster",
-      "kubegraft never upgrades the cluster: it sets up new nodes like the existing "
+      "apply does not upgrade the cluster: it sets up new nodes like the existing "
           + "ones. So it refuses a variable that asks for another version, network or runtime. "
           + "Set the variable to what the cluster has, or change the cluster first."),
   ADDRESS_UNKNOWN(

@@ -50,7 +50,8 @@ public final class Script {
   }
 
   public Script with(String variable, long value) {
-    return with(variable, Long.toString(value));
+    values.append(variable).append('=').append(value).append('\n');
+    return this;
   }
 
   /// In seconds, stretched by {@link TimeLimits}.

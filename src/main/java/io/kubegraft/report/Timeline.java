@@ -35,7 +35,7 @@ final class Timeline {
             html.put("p", steps.folded(), "class", "note");
           }
           if (!run.felt().isEmpty()) {
-            html.put("h3", "What clients felt at the same time");
+            html.put("h3", "Requests of clients at the same time");
             run.felt().forEach(this::felt);
             axis();
           }

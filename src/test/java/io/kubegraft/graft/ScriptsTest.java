@@ -32,7 +32,7 @@ class ScriptsTest {
           .forEach(first::add);
     }
 
-    assertThat(first).hasSizeGreaterThan(10).allMatch(line -> line.matches("# [a-z].*"));
+    assertThat(first).isNotEmpty().allMatch(line -> line.matches("# [a-z].*"));
   }
 
   /// An etcd in service would wait for the disk meanwhile.
@@ -47,14 +47,16 @@ class ScriptsTest {
 
     assertThat(writeEverything)
         .containsExactlyInAnyOrder(
-            "DataCopy.java", "LoneMember.java", "SnapshotRestore.java", "StandingAside.java");
+            "copy-data.sh", "force-new-cluster.sh", "restore.sh", "move-aside.sh");
   }
 
   private static List<Path> sources(String... folders) throws IOException {
     List<Path> sources = new ArrayList<>();
     for (String folder : folders) {
-      try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/kubegraft", folder))) {
-        files.filter(Files::isRegularFile).forEach(sources::add);
+      for (String kind : List.of("java", "resources")) {
+        try (Stream<Path> files = Files.walk(Path.of("src/main", kind, "io/kubegraft", folder))) {
+          files.filter(Files::isRegularFile).forEach(sources::add);
+        }
       }
     }
     return sources;

@@ -31,7 +31,6 @@ import java.util.TreeMap;
 /// which a run may be killed. A step asks the rules that its class in `graft` asks, and fails as
 /// that would. What must never happen, whatever is asked, is an assertion.
 final class Effects {
-  private static final Runnable NOTHING = () -> {};
 
   private final ModelCluster cluster;
   private final Step step;
@@ -46,6 +45,9 @@ final class Effects {
     this.host = cluster.machine(step.host());
     this.healthGate = healthGate;
   }
+
+  /// Of a step whose effect no plan depends on.
+  private static void nothing() {}
 
   static StepException failure(String why) {
     return new StepException(Code.NOT_WELL, why, Next.apply());
@@ -67,7 +69,7 @@ final class Effects {
           Action.Finish _,
           Action.RequestServing _,
           Action.EnableService _ ->
-          List.of(NOTHING);
+          List.of(Effects::nothing);
       case Action.CopyNodeFiles files ->
           List.of(() -> copyNodeFiles(cluster.machine(files.donor())));
       case Action.Join join ->
@@ -114,7 +116,7 @@ final class Effects {
 
   private List<Runnable> ofEtcd(EtcdAction action) {
     return switch (action) {
-      case EtcdAction.Preflight _ -> List.of(NOTHING);
+      case EtcdAction.Preflight _ -> List.of(Effects::nothing);
       case EtcdAction.Snapshot _ -> List.of(() -> cluster.snapshots++);
       case EtcdAction.Certificates _ -> List.of(() -> host.etcdCertificates = true);
       case EtcdAction.CopyEtcd _ -> List.of(() -> host.etcdFiles = true);
@@ -168,7 +170,7 @@ final class Effects {
       case ControlPlaneAction.Balancer _,
           ControlPlaneAction.KeepalivedPeers _,
           ControlPlaneAction.ShareAddress _ ->
-          List.of(NOTHING);
+          List.of(Effects::nothing);
       case ControlPlaneAction.CopyShared _ -> List.of(() -> host.ca = true);
       case ControlPlaneAction.ClusterInfo info ->
           List.of(() -> cluster.clusterInfo = info.server());
@@ -261,7 +263,7 @@ final class Effects {
 
   private List<Runnable> ofRemoval(RemovalAction action) {
     return switch (action) {
-      case RemovalAction.LeaveAddress _ -> List.of(NOTHING);
+      case RemovalAction.LeaveAddress _ -> List.of(Effects::nothing);
       case RemovalAction.Cordon _ -> List.of(() -> host.cordoned = true);
       case RemovalAction.Drain _ -> List.of(this::drain);
       case RemovalAction.StopControlPlane _ -> List.of(this::stop);
@@ -309,7 +311,7 @@ final class Effects {
           UpgradeAction.CopyRelease _,
           UpgradeAction.Check _,
           CompanionAction.Runc _ ->
-          List.of(NOTHING);
+          List.of(Effects::nothing);
       case CompanionAction.Dns dns -> List.of(() -> cluster.dns = dns.source());
       case UpgradeAction.EndV2 _ ->
           List.of(() -> {

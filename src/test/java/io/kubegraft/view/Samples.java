@@ -203,7 +203,13 @@ public final class Samples {
   public static Step step(String host, Action action, String why, Step... after) {
     return new Step(
         action.kind() + "/" + host,
-        new Part(Phase.WORKERS, ""),
+        new Part(
+            switch (action.kind()) {
+              case "join", "kubelet" -> Phase.WORKERS;
+              case "verify", "finish" -> Phase.FINISH;
+              default -> Phase.PREPARE;
+            },
+            ""),
         host,
         Arrays.stream(after).map(Step::id).toList(),
         Disruption.none(),

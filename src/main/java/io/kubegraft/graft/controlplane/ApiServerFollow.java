@@ -54,7 +54,7 @@ public final class ApiServerFollow implements Work {
       pod.ask(action.etcdServers(), progress);
       progress.at("reading and writing through it");
       prove(cluster, pod.port(), progress);
-      pod.awaitShown(cluster.api(), action.nodeName(), action.etcdServers(), progress);
+      pod.awaitShown(cluster.api(), cluster.api()::apiServers, action.nodeName(), progress);
     }
     return "reads and writes work, with --etcd-servers=" + String.join(",", action.etcdServers());
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.Waiting;
@@ -11,7 +12,7 @@ import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /// The static pod of a host's API server, and the members of etcd that it asks.
 ///
@@ -37,13 +38,7 @@ record ApiServerPod(ControlPlanes planes, Host host, Duration limit) implements 
     if (manifest.asks(etcdServers)) {
       pod().await(this, limit, progress);
     } else {
-      pod()
-          .change(
-              manifest.asking(etcdServers),
-              FLAG + String.join(",", etcdServers),
-              this,
-              limit,
-              progress);
+      pod().change(manifest.asking(etcdServers), this, limit, progress);
     }
   }
 
@@ -53,29 +48,29 @@ record ApiServerPod(ControlPlanes planes, Host host, Duration limit) implements 
   }
 
   /// Plans and reports read its flags in the API, from the mirror of its pod.
-  void awaitShown(KubeApi api, String node, List<String> etcdServers, Progress progress) {
-    if (isShown(node, etcdServers)) {
-      return;
+  ///
+  /// @param servers as the API shows them
+  void awaitShown(KubeApi api, Supplier<List<ApiServer>> servers, String node, Progress progress) {
+    Supplier<Optional<String>> missing =
+        () ->
+            isShown(servers.get(), node)
+                ? Optional.empty()
+                : Optional.of(
+                    host.name()
+                        + ": its API server has the new settings, but the API still shows its"
+                        + " old pod");
+    Next next = Next.kubectl("-n kube-system get pods -l component=kube-apiserver").thenApply();
+    if (new Waiting(Duration.ZERO, PAUSE, progress).stillMissing(missing, next).isPresent()) {
+      progress.at("waiting for its pod in the API");
+      api.staticPods().touchApiServer(node);
+      new Waiting(SHOWN_LIMIT, PAUSE, progress).until(missing, code(), next);
     }
-    progress.at("waiting for its pod in the API");
-    api.staticPods().touchApiServer(node);
-    new Waiting(SHOWN_LIMIT, PAUSE, progress)
-        .until(
-            () ->
-                isShown(node, etcdServers)
-                    ? Optional.empty()
-                    : Optional.of(
-                        host.name()
-                            + ": its API server has the new settings, but the API still shows its"
-                            + " old pod"),
-            code(),
-            Next.kubectl("-n kube-system get pods -l component=kube-apiserver").thenApply());
   }
 
-  boolean isShown(String node, List<String> etcdServers) {
-    return planes.apiServers().stream()
-        .filter(server -> server.node().equals(node))
-        .anyMatch(server -> Set.copyOf(server.etcdServers()).equals(Set.copyOf(etcdServers)));
+  boolean isShown(List<ApiServer> servers, String node) {
+    ApiServerManifest manifest = manifest();
+    return servers.stream()
+        .anyMatch(server -> server.node().equals(node) && manifest.asks(server.etcdServers()));
   }
 
   @Override
@@ -86,6 +81,11 @@ record ApiServerPod(ControlPlanes planes, Host host, Duration limit) implements 
   @Override
   public int port() {
     return manifest().port();
+  }
+
+  @Override
+  public String settings(String manifest) {
+    return FLAG + new ApiServerManifest(host.name(), manifest).required("etcd-servers");
   }
 
   @Override

@@ -93,7 +93,7 @@ public final class ApiServerUpdate implements Work {
         && missingSans(manifest).isEmpty()
         && pod.serves()
         && notServedYet(manifest).isEmpty()
-        && pod.isShown(action.nodeName(), action.etcdServers());
+        && pod.isShown(planes.apiServers(), action.nodeName());
   }
 
   @Override
@@ -121,7 +121,7 @@ public final class ApiServerUpdate implements Work {
     }
     progress.at("waiting for its certificate");
     awaitServed(manifest, progress);
-    pod.awaitShown(api, action.nodeName(), action.etcdServers(), progress);
+    pod.awaitShown(api, planes::apiServers, action.nodeName(), progress);
     progress.at("waiting for all API servers and etcd");
     gate.pass(others, "after " + host.name() + "'s API server was changed");
     return done.isEmpty() ? "it is ready" : String.join("; ", done);

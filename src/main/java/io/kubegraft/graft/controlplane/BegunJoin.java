@@ -6,6 +6,7 @@ import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// A control plane's join that was broken off when its API server ran already: what is left of it,
@@ -46,6 +47,6 @@ record BegunJoin(
 
   private void phase(String phase, Progress progress) {
     progress.at("kubeadm join phase " + phase);
-    kubeadm.run(" phase " + phase, "");
+    kubeadm.run(List.of(("phase " + phase).split(" ")));
   }
 }

@@ -22,7 +22,6 @@ import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
@@ -219,8 +218,7 @@ public final class JoinControlPlaneNode implements Work {
     CountDownLatch ended = new CountDownLatch(1);
     member.ifPresent(it -> Thread.startVirtualThread(() -> tell(it, ended, progress)));
     try {
-      kubeadm.run(
-          "", " --ignore-preflight-errors=" + Shell.quote(String.join(",", action.ignored())));
+      kubeadm.run(List.of(), "--ignore-preflight-errors=" + String.join(",", action.ignored()));
     } catch (StepException e) {
       throw member.map(it -> it.after(e)).orElse(e);
     } finally {

@@ -11,6 +11,7 @@ import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// `kubeadm join` on a control plane's host, whole or one phase of it, with what lies there as
 /// {@link JoinFile}.
@@ -27,22 +28,24 @@ record KubeadmJoin(Host host, BootstrapToken token, String exports) {
   private static final Duration HELP_LIMIT = Duration.ofSeconds(60);
   private static final System.Logger LOG = System.getLogger(KubeadmJoin.class.getName());
 
-  /// @param phase such as ` phase kubelet-start`, or nothing
-  /// @param options such as ` --ignore-preflight-errors=…`, or nothing
-  void run(String phase, String options) {
-    String command = "kubeadm join" + phase;
+  /// @param phase such as `phase kubelet-start`, or nothing
+  void run(List<String> phase, String... options) {
+    List<String> words =
+        Stream.of(phase, List.of("--config", JoinFile.PATH), List.of(options))
+            .flatMap(List::stream)
+            .toList();
+    String command = ("kubeadm join " + String.join(" ", phase)).strip();
     Output output =
         host.run(
             Script.of("kubeadm join")
                 .with("seconds", KUBEADM_LIMIT)
                 .with("heading", KubeadmOutput.LOGS)
-                .arguments(
-                    List.of((phase + " --config " + JoinFile.PATH + options).strip().split(" +")))
+                .arguments(words)
                 .then(exports)
                 .file("graft/controlplane/join.sh"),
             LIMIT);
     String said = token.maskedIn(output.stdout());
-    LOG.log(System.Logger.Level.INFO, "{0}: {1}{2}\n{3}", host.name(), command, options, said);
+    LOG.log(System.Logger.Level.INFO, "{0}: kubeadm join {1}\n{2}", host.name(), words, said);
     if (!output.ok()) {
       throw new StepException(
           Code.JOIN,

@@ -88,6 +88,6 @@ final class EtcdUnit {
 
   /// The last lines of its log.
   List<String> log() {
-    return UnitLog.of(host, NAME, 12).lines().toList();
+    return UnitLog.orWhyNot(host, NAME, 12).lines().toList();
   }
 }

@@ -62,9 +62,9 @@ public final class V2Shutdown implements Work {
     restart.prepare(_ -> Optional.empty(), progress);
     progress.at("restarting " + restart.name());
     ManagedFile env = new ManagedFile(host, EtcdEnv.PATH, Code.UPGRADE_ETCD);
-    env.change(
-        env.text().replaceAll("(?m)^ETCD_ENABLE_V2=.*\\n?", ""),
-        () -> host.must(ServiceProgram.RESTART, LIMIT));
+    // No restart is lost by a kill here: the next plan asks the member, not its file.
+    env.replace(env.text().replaceAll("(?m)^ETCD_ENABLE_V2=.*\\n?", ""));
+    host.must(ServiceProgram.RESTART, LIMIT);
     restart.await(version, look(), progress);
     restart.servers().accept(progress);
     return "off";

@@ -85,6 +85,6 @@ public final class NodeArrival {
   }
 
   private String log() {
-    return KubeadmOutput.LOGS + "\n" + UnitLog.of(newcomer, "kubelet", 12);
+    return KubeadmOutput.LOGS + "\n" + UnitLog.orWhyNot(newcomer, "kubelet", 12);
   }
 }

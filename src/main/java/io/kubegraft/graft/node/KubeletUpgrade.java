@@ -29,7 +29,6 @@ public final class KubeletUpgrade implements Work {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_CHANGE = Duration.ofMinutes(2);
 
-
   /// systemd refuses to start a unit that has just failed too often, also with another program.
   private static final String RESTART =
       """

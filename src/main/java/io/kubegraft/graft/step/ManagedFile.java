@@ -103,6 +103,7 @@ public final class ManagedFile {
   /// @param load reloads or restarts the program, and throws if that fails
   public void change(String text, Runnable load) {
     String before = text();
+    boolean due = isLoadDue();
     host.must(script("keep the file as it is loaded").file("graft/step/keep-loaded.sh"), LIMIT);
     if (!text.equals(before)) {
       replace(text);
@@ -115,12 +116,16 @@ public final class ManagedFile {
     String back = "";
     if (!text.equals(before)) {
       replace(before);
-      Optional<String> again = failure(load);
-      again.ifPresentOrElse(_ -> {}, this::loaded);
       back =
-          again.isEmpty()
+          failure(load).isEmpty()
               ? "\nThe old file was put back, and is loaded."
               : "\nThe old file was put back, and can't be loaded either.";
+    }
+    if (due) {
+      back += "\nIf you load it by hand, delete " + path + LOADED + " afterwards.";
+    } else {
+      // The file is as it was, so the next plan has the step again without the copy.
+      loaded();
     }
     throw new StepException(
         code,

@@ -32,6 +32,9 @@ public record StaticPod(Host host, String name) {
 
     int port();
 
+    /// What a step changes in this manifest, for messages.
+    String settings(String manifest);
+
     /// The flags by which a process shows that it was not started from this manifest, if any.
     Optional<String> difference(String manifest, List<String> flags);
 
@@ -62,8 +65,12 @@ public record StaticPod(Host host, String name) {
     host.must(script("stop " + name).then("end_pod \"$component\" 30"), LIMIT);
   }
 
-  /// With the same manifest: for a program that must read its files again.
+  /// With the same manifest: for a program that must read its files again. One that does not run
+  /// reads them when it starts.
   public void restart(Progress progress) {
+    if (pids().isEmpty()) {
+      return;
+    }
     end();
     new Waiting(LIMIT, PAUSE, progress)
         .until(
@@ -78,9 +85,8 @@ public record StaticPod(Host host, String name) {
   /// With another manifest. If it does not come up, the old one is put back and waited for, and the
   /// step fails with what was seen. A copy of the old one stays in /etc/kubernetes.
   ///
-  /// @param what is new, for messages
   /// @param limit how long the kubelet may take to see a manifest, and the server to come up
-  public void change(String text, String what, Server server, Duration limit, Progress progress) {
+  public void change(String text, Server server, Duration limit, Progress progress) {
     PodRollout rollout = rollout(server, limit, progress);
     String before = rollout.manifest().text();
     // Not beside it: a kubelet takes what lies in that folder for a pod.
@@ -95,7 +101,8 @@ public record StaticPod(Host host, String name) {
       // Read before anything is put back: the newest log is that of the one that didn't come up.
       String said =
           "%s: its %s did not start with %s: %s\n%s\nThe old manifest was restored"
-              .formatted(host.name(), server.title(), what, why.getMessage(), logs());
+              .formatted(
+                  host.name(), server.title(), server.settings(text), why.getMessage(), logs());
       try {
         rollout.replace(rollout.outdated(before), before);
       } catch (StepException e) {
@@ -107,7 +114,12 @@ public record StaticPod(Host host, String name) {
       }
       throw new StepException(
           server.code(),
-          said + ". The " + server.title() + " is ready again.",
+          said
+              + ". The "
+              + server.title()
+              + " is ready again, with "
+              + server.settings(before)
+              + ".",
           Next.words("fix what the log shows").thenApply(),
           why);
     }

@@ -109,8 +109,8 @@ public final class KubeApi implements AutoCloseable {
   static KubeApi through(String kubeconfig, int localPort, Duration writing, ServerTime time) {
     Config config = Config.fromKubeconfig(kubeconfig);
     config.setMasterUrl("https://127.0.0.1:" + localPort + "/");
-    config.setConnectionTimeout(REQUEST_MILLIS);
-    config.setRequestTimeout(REQUEST_MILLIS);
+    config.setConnectionTimeout(REQUEST_MILLIS * TimeLimits.factor());
+    config.setRequestTimeout(REQUEST_MILLIS * TimeLimits.factor());
     config.setRequestRetryBackoffLimit(PATIENT);
     X509Certificate ca = certificate(Base64.getDecoder().decode(config.getCaCertData()));
     String trusted = config.getCaCertData();

@@ -20,6 +20,7 @@ containerd_config() {
 }
 runc_program() {
   named=$(sed -n 's/^ *[Bb]inaryName *= *["'\'']\(\/[^"'\'']*\/runc\)["'\''].*/\1/p' "$(containerd_config)" 2>/dev/null | head -n 1)
-  echo "${named:-$(command -v runc)}"
+  # containerd looks in systemd's PATH.
+  echo "${named:-$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:$PATH command -v runc)}"
 }
 runc_version() { "$1" --version 2>/dev/null | sed -n 's/^runc version //p'; }

@@ -31,6 +31,7 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
   @BeforeEach
   void aControlPlane() {
     host = new RootedHost("cp-1", folder);
+    host.file(ApiServerManifest.PATH, ApiServerManifestTest.MANIFEST);
     host.tool(
         "ctr",
         "for p in %s; do echo own.example/$p:%s; done".formatted(String.join(" ", PROGRAMS), NEW));

@@ -120,7 +120,7 @@ class HaproxyUpdateTest {
             () -> update(Map.of("k8s-node1", first, "k8s-node2", second)).act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
         .hasMessageContaining("no-such-word")
-        .hasMessageContaining("the old one was put back");
+        .hasMessageContaining("The old file was put back");
     assertThat(host.text(HaproxyConfig.PATH)).isEqualTo(broken);
     assertThat(haproxy.isAlive()).isTrue();
   }

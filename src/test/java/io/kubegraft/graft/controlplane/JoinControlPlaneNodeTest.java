@@ -215,7 +215,12 @@ class JoinControlPlaneNodeTest extends AgainstFakeApi {
         done
         """);
     newcomer.process(43, "less", "kube-controller-manager");
-    work().act((_, _, _) -> {});
+    work()
+        .act((text, _, _) -> {
+          if (text.contains("has not started again")) {
+            newcomer.process(44, "kube-controller-manager");
+          }
+        });
 
     assertThat(newcomer.text("/etc/kubernetes/controller-manager.conf"))
         .isEqualTo("    server: https://127.0.0.1:6443\n");

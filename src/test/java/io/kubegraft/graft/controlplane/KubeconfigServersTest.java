@@ -9,7 +9,6 @@ import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.DiskProbe;
 import io.kubegraft.plan.step.ControlPlaneAction.Kubeconfigs;
-import io.kubegraft.remote.RemoteException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,17 +95,16 @@ class KubeconfigServersTest {
     String conf = "/etc/kubernetes/kubelet.conf";
     RootedHost host = new RootedHost("k8s-node4", folder);
     host.file(conf, "    server: https://10.0.0.11:6443\n");
-    host.tool("systemctl", "exit 1");
+    host.tool("systemctl", "exit 0");
     KubeconfigServers work =
         new KubeconfigServers(host, new Kubeconfigs(Map.of(conf, "https://10.0.0.12:6443")));
 
-    assertThatThrownBy(() -> work.act((_, _, _) -> {})).isInstanceOf(RemoteException.class);
+    assertThatThrownBy(() -> work.act(killedAt("restarting"))).hasMessage("killed");
 
     assertThat(host.text(conf)).contains("10.0.0.12");
     assertThat(work.check()).isFalse();
     assertThat(probed(host).kubeletServer()).contains("https://10.0.0.11:6443");
 
-    host.tool("systemctl", "exit 0");
     work.act((_, _, _) -> {});
     assertThat(work.check()).isTrue();
     assertThat(probed(host).kubeletServer()).contains("https://10.0.0.12:6443");

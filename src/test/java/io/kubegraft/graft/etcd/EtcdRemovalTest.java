@@ -116,7 +116,7 @@ class EtcdRemovalTest {
   void dataOfAMemberThatKubegraftDidNotRemoveAreNotDeleted() throws Exception {
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(cleaning(3)))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("kubegraft did not remove the member");
+        .hasMessageContaining("a member that kubegraft did not remove");
     EtcdData.of(hosts.host(3), EtcdPeerList.read(hosts.host(3))).markRemoving(member(3).id());
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(cleaning(3)))
         .isInstanceOf(StepException.class)

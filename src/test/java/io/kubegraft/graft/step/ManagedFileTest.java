@@ -9,6 +9,7 @@ import io.kubegraft.problem.Next;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +62,15 @@ class ManagedFileTest {
     file.change("new", this::load);
 
     assertThat(loaded).containsExactly("new");
+    assertThat(file.isLoadDue()).isFalse();
+  }
+
+  @Test
+  void aProgramThatLoadsNothingLeavesNoCopyThatWouldHideARepairByHand() {
+    assertThatThrownBy(() -> file.change("new", () -> host.must("exit 4", Duration.ofSeconds(30))))
+        .hasMessageContaining("The old file was put back, and can't be loaded either");
+
+    assertThat(file.text()).isEqualTo("old");
     assertThat(file.isLoadDue()).isFalse();
   }
 
