@@ -75,7 +75,8 @@ class KubesprayChainIT {
             "cat /etc/kubernetes/ssl/ca.crt /etc/ssl/etcd/ssl/ca.pem"
                 + " /etc/kubernetes/ssl/front-proxy-ca.crt");
 
-    Kubegraft.Watched apply = kubegraft.apply(0, saved());
+    // Six hosts share the processors: a request that takes 2 s has not failed.
+    Kubegraft.Watched apply = kubegraft.apply(0, saved(), "--timeout-factor=3");
     report = apply.ended().out();
 
     assertThat(apply.opened()).containsExactlyElementsOf(kubegraft.plannedToOpen());

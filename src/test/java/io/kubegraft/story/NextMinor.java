@@ -13,7 +13,10 @@ record NextMinor(Lab lab, Path state, Path releases) {
     lab.release("1.36", releases);
     lab.spreadImages();
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    String[] upgrade = {"upgrade", "--to=1.36", "--programs=" + releases, "--yes", "-i", inventory};
+    // The only worker's pods have nowhere to go while it is drained.
+    String[] upgrade = {
+      "upgrade", "--to=1.36", "--programs=" + releases, "--accept-pending", "--yes", "-i", inventory
+    };
 
     kubegraft.run(upgrade).mustBeOk();
 
