@@ -7,7 +7,7 @@ set -eu
 umask 077
 etcd_tools
 etcd_client
-export ETCDCTL_ENDPOINTS=$url
+export ETCDCTL_ENDPOINTS="$url"
 field() { echo "$1" | sed -n "s/.*\"$2\":\([0-9]*\).*/\1/p"; }
 ours() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*\.db$' | sort -r; }
 before=$("$etcdctl" endpoint status -w json)
