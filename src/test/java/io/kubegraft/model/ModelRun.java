@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -212,6 +213,10 @@ final class ModelRun implements Guard.Vitals {
     @Override
     public void execute(Runnable task) {
       task.run();
+      // A broken law is an Error, which the runner would report only as a step without a result.
+      if (task instanceof Future<?> done && done.state() == Future.State.FAILED) {
+        throw new AssertionError(done.exceptionNow().getMessage(), done.exceptionNow());
+      }
     }
 
     @Override

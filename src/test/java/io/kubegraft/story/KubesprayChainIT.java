@@ -165,6 +165,7 @@ class KubesprayChainIT {
     lab.spreadImages();
     kubegraft.run("remove", "k8s-node5", "k8s-node6", "--yes", "-i", INVENTORY).mustBeOk();
     assertThat(lab.nodes()).doesNotContain("k8s-node5", "k8s-node6");
+    assertThat(lab.must("k8s-node6", "ip route show root 10.233.64.0/18")).isEmpty();
 
     String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
     kubegraft.watched("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four).ended().mustBeOk();

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// Removes from a host what made it a node: pods and their volumes, the kubelet's and Kubernetes'
-/// configuration, the pod network's rules and interfaces. The cluster's keys go whatever else
-/// fails.
+/// configuration, the pod network's rules, routes and interfaces. The cluster's keys go whatever
+/// else fails.
 ///
 /// What others may use stays: the container runtime with its images, programs, kernel settings,
 /// rules of other programs. So the host can join again at once, and a host that is also something
@@ -73,7 +73,11 @@ public final class HostCleaning implements Work {
     resolver();
     progress.at("removing volumes, network rules and files");
     String left =
-        host.must(Script.of("remove what Kubernetes left", "graft/node/clean.sh"), LIMIT).strip();
+        host.must(
+                Script.of("remove what Kubernetes left", "graft/node/clean.sh")
+                    .arguments(action.podSubnets()),
+                LIMIT)
+            .strip();
     return "removed; the container runtime, its images and the programs stay"
         + withoutPlugin.map(why -> "; removed without the plugin, because " + why).orElse("")
         + (left.isEmpty() ? "" : "; " + left.replace("\n", "; "));

@@ -36,7 +36,7 @@ public final class NodeDeletion implements Work {
     api.nodes().delete(action.nodeName());
     if (api.nodes().named(action.nodeName()).isPresent()) {
       // A finalizer fails this step, and then the host is not cleaned.
-      new HostCleaning(host, new CleanHost(action.nodeName(), action.caFingerprint()))
+      new HostCleaning(host, new CleanHost(action.nodeName(), action.caFingerprint(), List.of()))
           .deleteOnlyKeys();
     }
     return "node deleted" + leftToCleaning(stay);

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.node;
 
+import io.kubegraft.cluster.Cidr;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.HostState;
@@ -171,7 +172,12 @@ public final class LeavingNodes {
             .in(Phase.CLEAN)
             .add(
                 leaver.host(),
-                new RemovalAction.CleanHost(leaver.nodeName(), state.settings().caFingerprint()),
+                new RemovalAction.CleanHost(
+                    leaver.nodeName(),
+                    state.settings().caFingerprint(),
+                    Cidr.all(state.settings().podSubnet().orElse("")).stream()
+                        .map(Cidr::text)
+                        .toList()),
                 "the host can then join a cluster again",
                 Optional.ofNullable(deleted.get(leaver.host()))
                     .map(List::of)

@@ -200,7 +200,13 @@ public sealed interface RemovalAction extends Action {
   /// What Kubernetes has left on its host is removed.
   ///
   /// @param caFingerprint of the cluster that it leaves: nothing of another one is touched
-  record CleanHost(String nodeName, String caFingerprint) implements RemovalAction {
+  /// @param podSubnets of that cluster
+  record CleanHost(String nodeName, String caFingerprint, List<String> podSubnets)
+      implements RemovalAction {
+    public CleanHost {
+      podSubnets = List.copyOf(podSubnets);
+    }
+
     @Override
     public Handling handling() {
       return new Handling(

@@ -47,6 +47,7 @@ for link in cni0 flannel.1 vxlan.calico kube-ipvs0 nodelocaldns \
   cilium_host cilium_net cilium_vxlan kube-bridge kube-dummy-if; do
   ip link delete "$link" 2>/dev/null
 done
+. ./pod-routes.sh
 # That folder may hold other things, too.
 if [ "$root" != "$kubelet" ]; then
   for f in pods plugins plugins_registry pod-resources device-plugins checkpoints pki \

@@ -43,7 +43,8 @@ class HostCleaningTest {
   }
 
   private HostCleaning work() {
-    return new HostCleaning(host, new CleanHost("node6", LeavingHost.ca()));
+    return new HostCleaning(
+        host, new CleanHost("node6", LeavingHost.ca(), List.of("10.233.64.0/18")));
   }
 
   private String told() {
@@ -172,8 +173,8 @@ class HostCleaningTest {
 
   @Test
   void theKeysOfAnotherClusterStay() {
-    assertThatThrownBy(
-            () -> new HostCleaning(host, new CleanHost("node6", "0f")).act((_, _, _) -> {}))
+    assertThatThrownBy(() ->
+            new HostCleaning(host, new CleanHost("node6", "0f", List.of())).act((_, _, _) -> {}))
         .hasMessageContaining("another cluster");
     assertThat(KEYS).allMatch(host::has);
   }
@@ -333,6 +334,45 @@ class HostCleaningTest {
     assertThat(told())
         .contains("nft delete table ip kube-proxy", "nft delete table ip6 kube-proxy")
         .containsSubsequence("ipvsadm -C", "ip link delete kube-ipvs0");
+  }
+
+  private void routes(String lines) {
+    host.file("/run/routes", lines);
+    host.tool(
+        "ip", "if [ \"$1\" = -o ]; then cat /run/routes; else echo \"ip $*\" >>/run/told; fi\n");
+  }
+
+  /// Of Flannel's host-gw, Calico and Cilium, and two of the site.
+  @Test
+  void routesOfThePodNetworkGoAndThoseOfTheSiteStay() {
+    routes(
+        """
+        10.233.64.0/18 via 10.0.0.1 dev eth0
+        10.233.65.0/24 via 10.0.0.15 dev eth0
+        blackhole 10.233.66.0/26 proto bird
+        10.233.67.0/24 via 10.0.0.17 dev eth0 proto kernel
+        10.233.68.0/24 via 10.0.0.1 dev eth0 proto static metric 100
+        """);
+
+    work().act((_, _, _) -> {});
+
+    assertThat(told().lines().filter(line -> line.contains("route del")))
+        .containsExactly(
+            "ip -4 route del 10.233.65.0/24",
+            "ip -4 route del 10.233.66.0/26",
+            "ip -4 route del 10.233.67.0/24");
+  }
+
+  @Test
+  void noRouteGoesWhereTheHostsOwnNetworkLiesInThePodSubnet() {
+    routes(
+        """
+        10.233.64.0/24 dev eth0 proto kernel scope link src 10.233.64.16
+        10.233.65.0/24 via 10.233.64.1 dev eth0
+        """);
+
+    assertThat(work().act((_, _, _) -> {})).contains("routes into 10.233.64.0/18 stay");
+    assertThat(told()).doesNotContain("route del");
   }
 
   @Test
