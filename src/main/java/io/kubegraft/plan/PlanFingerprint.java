@@ -1,6 +1,7 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -52,9 +53,15 @@ public record PlanFingerprint(List<Item> steps, List<String> refused, List<Out> 
         digest.apply(ordered ? content + step.after().stream().sorted().toList() : content));
   }
 
-  /// What a host is held against has measurements in it that are others at every look, such as the
-  /// distance of two clocks. What came of them is in the plan: what is mended, who is left out.
   private static Object compared(Action action) {
-    return action instanceof Action.Prepare prepare ? prepare.mends() : action;
+    return switch (action) {
+      // What a host is held against has measurements in it that are others at every look, such as
+      // the
+      // distance of two clocks. What came of them is in the plan: what is mended, who is left out.
+      case Action.Prepare prepare -> prepare.mends();
+      // Other nodes may come and go before a saved plan is applied.
+      case RemovalAction.CleanHost clean -> List.of(clean.nodeName(), clean.caFingerprint());
+      default -> action;
+    };
   }
 }

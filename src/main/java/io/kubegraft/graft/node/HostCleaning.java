@@ -75,6 +75,7 @@ public final class HostCleaning implements Work {
     String left =
         host.must(
                 Script.of("remove what Kubernetes left", "graft/node/clean.sh")
+                    .with("nodes", String.join(" ", action.nodeAddresses()))
                     .arguments(action.podSubnets()),
                 LIMIT)
             .strip();

@@ -36,7 +36,8 @@ public final class NodeDeletion implements Work {
     api.nodes().delete(action.nodeName());
     if (api.nodes().named(action.nodeName()).isPresent()) {
       // A finalizer fails this step, and then the host is not cleaned.
-      new HostCleaning(host, new CleanHost(action.nodeName(), action.caFingerprint(), List.of()))
+      new HostCleaning(
+              host, new CleanHost(action.nodeName(), action.caFingerprint(), List.of(), List.of()))
           .deleteOnlyKeys();
     }
     return "node deleted" + leftToCleaning(stay);
@@ -62,8 +63,7 @@ public final class NodeDeletion implements Work {
   /// API server that goes on keeps the cluster's keys in its memory, and the Service `kubernetes`
   /// leads clients to it.
   static void endControlPlane(Host host) {
-    Processes.end(host, Processes.CONTROL_PLANE);
-    List<String> left = Processes.running(host, Processes.CONTROL_PLANE);
+    List<String> left = Processes.tryToEnd(host, Processes.CONTROL_PLANE);
     if (!left.isEmpty()) {
       throw new StepException(
           Code.REMOVAL,

@@ -51,7 +51,7 @@ public final class KubeconfigFile {
 
   public void pointTo(String server, Progress progress) {
     reader.ifPresentOrElse(
-        name -> file.change(pointedTo(server), () -> restart(name, progress)),
+        name -> restartWith(name, pointedTo(server), progress),
         () -> pointWithoutRestartTo(server));
   }
 
@@ -69,12 +69,12 @@ public final class KubeconfigFile {
                 Next.apply()));
   }
 
-  private void restart(String name, Progress progress) {
+  private void restartWith(String name, String text, Progress progress) {
     progress.at("restarting " + name);
     if (name.equals(KUBELET)) {
-      host.must("systemctl restart kubelet.service", LIMIT);
+      file.change(text, () -> host.must("systemctl restart kubelet.service", LIMIT));
     } else {
-      new StaticPod(host, name).restart(progress);
+      new StaticPod(host, name).restartWith(file, text, progress);
     }
   }
 }

@@ -59,6 +59,10 @@ public final class ManagedFile {
                 Next.on(host.name(), "ls -l " + Shell.word(path)).thenApply()));
   }
 
+  boolean isLink() {
+    return host.run(script("look at " + path).then("test -L \"$f\""), LIMIT).ok();
+  }
+
   /// Leaves a copy with the time in its name, as Kubespray does.
   public void backUp() {
     backUpAs(path);

@@ -22,6 +22,9 @@ import java.util.Optional;
 ///    that pod is gone; in turns, while no new pod begins. Each of the two is whole and right, and
 ///    at no time is there none: whatever is lost in between, the kubelet starts what lies there.
 ///
+/// A manifest that is a link is written once: the kubelet watches only its folder, and would see
+/// the second text up to 20 s later, when the next server may be restarting.
+///
 /// @param limit how long the kubelet may take to see a manifest, and a server to come up
 record PodRollout(
     ManagedFile manifest,
@@ -44,7 +47,8 @@ record PodRollout(
 
   /// @param old the processes that the kubelet will end
   void replace(List<Running> old, String text) {
-    Optional<String> marked = RestartMark.toggled(text).filter(_ -> putsOff(old));
+    Optional<String> marked =
+        RestartMark.toggled(text).filter(_ -> putsOff(old) && !manifest.isLink());
     manifest.replace(marked.orElse(text));
     if (marked.isPresent()) {
       awaitEnd(old);

@@ -30,6 +30,14 @@ public final class Processes {
     pods.forEach(name -> new StaticPod(host, name).end());
   }
 
+  /// The same, but one that does not end holds up no other.
+  ///
+  /// @return those that are {@link #running} afterwards
+  public static List<String> tryToEnd(Host host, List<String> pods) {
+    pods.forEach(name -> new StaticPod(host, name).tryToEnd());
+    return running(host, pods);
+  }
+
   /// Those of these static pods that run, each as its program's name and its number.
   public static List<String> running(Host host, List<String> pods) {
     return pods.stream()

@@ -22,6 +22,7 @@ public record StaticPod(Host host, String name) {
   private static final String PROCESSES = "observe/host/processes.sh";
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Duration SWAP_LIMIT = Duration.ofMinutes(3);
+  private static final Duration BACK_OFF_LIMIT = Duration.ofMinutes(6);
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final System.Logger LOG = System.getLogger(StaticPod.class.getName());
 
@@ -62,24 +63,36 @@ public record StaticPod(Host host, String name) {
   /// A kubelet that runs starts it again. It gets three seconds to end by itself: an API server has
   /// closed its port by then, and only waits for watches.
   public void end() {
-    host.must(script("stop " + name).then("end_pod \"$component\" 30"), LIMIT);
+    host.must(ending(), LIMIT);
   }
 
-  /// With the same manifest: for a program that must read its files again. One that does not run
-  /// reads them when it starts.
-  public void restart(Progress progress) {
-    if (pids().isEmpty()) {
-      return;
+  /// For a caller that looks afterwards at what still runs.
+  void tryToEnd() {
+    host.run(ending(), LIMIT);
+  }
+
+  private Script ending() {
+    return script("stop " + name).then("end_pod \"$component\" 30");
+  }
+
+  /// Gives it another text of a file that it reads when it starts. One that does not run reads it
+  /// later.
+  ///
+  /// The file is not taken back if the pod is late: after a few restarts, as in an outage, the
+  /// kubelet waits up to five minutes before the next one.
+  public void restartWith(ManagedFile file, String text, Progress progress) {
+    boolean ran = !pids().isEmpty();
+    file.change(text, this::end);
+    if (ran) {
+      new Waiting(BACK_OFF_LIMIT, PAUSE, progress)
+          .until(
+              () ->
+                  pids().isEmpty()
+                      ? Optional.of(host.name() + ": " + name + " has not started again")
+                      : Optional.empty(),
+              Code.NODE_FILE,
+              Next.on(host.name(), "journalctl -u kubelet -n 30"));
     }
-    end();
-    new Waiting(LIMIT, PAUSE, progress)
-        .until(
-            () ->
-                pids().isEmpty()
-                    ? Optional.of(host.name() + ": " + name + " has not started again")
-                    : Optional.empty(),
-            Code.NODE_FILE,
-            Next.on(host.name(), "journalctl -u kubelet -n 30"));
   }
 
   /// With another manifest. If it does not come up, the old one is put back and waited for, and the

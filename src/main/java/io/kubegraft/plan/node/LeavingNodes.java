@@ -166,6 +166,13 @@ public final class LeavingNodes {
                     of(after, leaver)));
       }
     }
+    List<String> podSubnets =
+        Cidr.all(state.settings().podSubnet().orElse("")).stream().map(Cidr::text).toList();
+    List<String> nodeAddresses =
+        state.nodes().stream()
+            .flatMap(node -> node.addresses().stream())
+            .sorted()
+            .collect(Collectors.toUnmodifiableList());
     for (RemovedHost leaver : going) {
       if (leaver.node().isPresent() || hasLeftovers(leaver)) {
         steps
@@ -173,11 +180,7 @@ public final class LeavingNodes {
             .add(
                 leaver.host(),
                 new RemovalAction.CleanHost(
-                    leaver.nodeName(),
-                    state.settings().caFingerprint(),
-                    Cidr.all(state.settings().podSubnet().orElse("")).stream()
-                        .map(Cidr::text)
-                        .toList()),
+                    leaver.nodeName(), state.settings().caFingerprint(), podSubnets, nodeAddresses),
                 "the host can then join a cluster again",
                 Optional.ofNullable(deleted.get(leaver.host()))
                     .map(List::of)

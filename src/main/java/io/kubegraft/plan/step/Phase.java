@@ -5,6 +5,8 @@ import java.util.Locale;
 /// The parts of a plan, in the order in which a person would do them by hand. Where hosts are
 /// removed the order is that of their steps: whoever is down leaves etcd first.
 ///
+/// A new one needs its place: up to `FINISH` it is of growth, from `CORDON` on of a removal.
+///
 /// A step needs only steps of earlier parts, or steps that stand before it in its own. A run need
 /// not wait for a whole part: each step begins when those that it names are done.
 public enum Phase {

@@ -201,10 +201,13 @@ public sealed interface RemovalAction extends Action {
   ///
   /// @param caFingerprint of the cluster that it leaves: nothing of another one is touched
   /// @param podSubnets of that cluster
-  record CleanHost(String nodeName, String caFingerprint, List<String> podSubnets)
+  /// @param nodeAddresses of all of its nodes: the pod network's routes lead there
+  record CleanHost(
+      String nodeName, String caFingerprint, List<String> podSubnets, List<String> nodeAddresses)
       implements RemovalAction {
     public CleanHost {
       podSubnets = List.copyOf(podSubnets);
+      nodeAddresses = List.copyOf(nodeAddresses);
     }
 
     @Override

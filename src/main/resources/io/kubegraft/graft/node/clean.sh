@@ -43,7 +43,7 @@ if { [ -e /sys/class/net/kube-ipvs0 ] || [ -e /sys/class/net/kube-dummy-if ]; } 
     echo "ipvsadm is not installed: IPVS services of the cluster stay until a reboot"
   fi
 fi
-for link in cni0 flannel.1 vxlan.calico kube-ipvs0 nodelocaldns \
+for link in cni0 flannel.1 flannel-v6.1 vxlan.calico vxlan-v6.calico kube-ipvs0 nodelocaldns \
   cilium_host cilium_net cilium_vxlan kube-bridge kube-dummy-if; do
   ip link delete "$link" 2>/dev/null
 done

@@ -6,7 +6,7 @@ look() {
   for p in $(pod_processes "$component"); do
     door=closed
     listens "$p" && door=open
-    echo "$p $door $(pod "$p") $(tr '\0' '\n' <"/proc/$p/cmdline" 2>/dev/null | grep -e '^--' | tr '\n' '\t')"
+    printf '%s\n' "$p $door $(pod "$p") $(tr '\0' '\n' <"/proc/$p/cmdline" 2>/dev/null | grep -e '^--' | tr '\n' '\t')"
   done
 }
 # A table of the kernel that changes while it is read may lack a line: three looks.
@@ -15,4 +15,4 @@ for n in 1 2 3; do
   case $seen in *" open "*) break ;; esac
   sleep 0.05
 done
-[ -z "$seen" ] || echo "$seen"
+[ -z "$seen" ] || printf '%s\n' "$seen"

@@ -14,6 +14,7 @@ import io.kubegraft.remote.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -395,6 +396,22 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThat(putOff).containsExactly(true);
     assertThat(manifests).containsExactly(marked(with(before, ONE + "," + TWO)));
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
+  }
+
+  @Test
+  void aManifestThatIsALinkIsWrittenOnce() throws IOException {
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
+    Path link = host.path(ApiServerManifest.PATH);
+    Path target = Files.copy(link, host.path("/etc/apiserver.yaml"));
+    Files.move(
+        Files.createSymbolicLink(host.path("/etc/link"), target),
+        link,
+        StandardCopyOption.ATOMIC_MOVE);
+
+    work(List.of("node1"), ONE, TWO).act((_, _, _) -> {});
+
+    assertThat(manifests).containsExactly(Files.readString(target));
+    assertThat(link).isSymbolicLink();
   }
 
   @Test

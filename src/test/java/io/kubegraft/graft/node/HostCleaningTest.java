@@ -44,7 +44,12 @@ class HostCleaningTest {
 
   private HostCleaning work() {
     return new HostCleaning(
-        host, new CleanHost("node6", LeavingHost.ca(), List.of("10.233.64.0/18")));
+        host,
+        new CleanHost(
+            "node6",
+            LeavingHost.ca(),
+            List.of("10.233.64.0/18"),
+            List.of("10.0.0.15", "10.0.0.17")));
   }
 
   private String told() {
@@ -174,7 +179,8 @@ class HostCleaningTest {
   @Test
   void theKeysOfAnotherClusterStay() {
     assertThatThrownBy(() ->
-            new HostCleaning(host, new CleanHost("node6", "0f", List.of())).act((_, _, _) -> {}))
+            new HostCleaning(host, new CleanHost("node6", "0f", List.of(), List.of()))
+                .act((_, _, _) -> {}))
         .hasMessageContaining("another cluster");
     assertThat(KEYS).allMatch(host::has);
   }
@@ -336,43 +342,31 @@ class HostCleaningTest {
         .containsSubsequence("ipvsadm -C", "ip link delete kube-ipvs0");
   }
 
-  private void routes(String lines) {
-    host.file("/run/routes", lines);
-    host.tool(
-        "ip", "if [ \"$1\" = -o ]; then cat /run/routes; else echo \"ip $*\" >>/run/told; fi\n");
-  }
-
-  /// Of Flannel's host-gw, Calico and Cilium, and two of the site.
+  /// Of Flannel's host-gw, Calico and Cilium; then those of the site.
   @Test
   void routesOfThePodNetworkGoAndThoseOfTheSiteStay() {
-    routes(
+    host.file(
+        "/run/routes",
         """
-        10.233.64.0/18 via 10.0.0.1 dev eth0
         10.233.65.0/24 via 10.0.0.15 dev eth0
         blackhole 10.233.66.0/26 proto bird
+        10.233.66.64/26 via 10.1.0.17 dev tunl0 proto bird onlink
         10.233.67.0/24 via 10.0.0.17 dev eth0 proto kernel
-        10.233.68.0/24 via 10.0.0.1 dev eth0 proto static metric 100
+        10.233.64.0/18 via 10.0.0.15 dev eth0
+        10.233.68.0/24 via 10.0.0.15 dev eth0 proto static metric 100
+        10.233.69.0/24 via 10.0.0.1 dev eth0
+        10.233.70.0/24 dev eth1 proto kernel scope link src 10.233.70.16
+        prohibit 10.233.71.0/24
+        blackhole 10.233.72.0/24
         """);
+    host.tool(
+        "ip", "if [ \"$1\" = -o ]; then cat /run/routes; else echo \"ip $*\" >>/run/told; fi\n");
 
     work().act((_, _, _) -> {});
 
     assertThat(told().lines().filter(line -> line.contains("route del")))
-        .containsExactly(
-            "ip -4 route del 10.233.65.0/24",
-            "ip -4 route del 10.233.66.0/26",
-            "ip -4 route del 10.233.67.0/24");
-  }
-
-  @Test
-  void noRouteGoesWhereTheHostsOwnNetworkLiesInThePodSubnet() {
-    routes(
-        """
-        10.233.64.0/24 dev eth0 proto kernel scope link src 10.233.64.16
-        10.233.65.0/24 via 10.233.64.1 dev eth0
-        """);
-
-    assertThat(work().act((_, _, _) -> {})).contains("routes into 10.233.64.0/18 stay");
-    assertThat(told()).doesNotContain("route del");
+        .map(line -> line.replace("ip -4 route del ", ""))
+        .containsExactly("10.233.65.0/24", "10.233.66.0/26", "10.233.66.64/26", "10.233.67.0/24");
   }
 
   @Test

@@ -74,6 +74,22 @@ class ManagedFileTest {
     assertThat(file.isLoadDue()).isFalse();
   }
 
+  /// The kubelet backs off after an outage, and the old file names a server that is gone.
+  @Test
+  void theFileOfAPodThatIsLateIsNotTakenBack() {
+    host.process(70, "kube-scheduler");
+    Work.Progress giveUp =
+        (_, _, _) -> {
+          throw new StepException(Code.PROXY, "it is late", Next.none());
+        };
+
+    assertThatThrownBy(() -> new StaticPod(host, "kube-scheduler").restartWith(file, "new", giveUp))
+        .hasMessage("it is late");
+
+    assertThat(file.text()).isEqualTo("new");
+    assertThat(file.isLoadDue()).isFalse();
+  }
+
   @Test
   void aLinkStaysALink() throws IOException {
     Files.createSymbolicLink(host.path("/etc/link.conf"), host.path(PATH));
