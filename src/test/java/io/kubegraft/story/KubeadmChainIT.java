@@ -74,7 +74,14 @@ class KubeadmChainIT {
   @Test
   @Order(4)
   void itIsUpgraded(Lab lab, @TempDir Path releases) {
-    new NextMinor(lab, state, releases).upgrade(inventory("k8s-node1", "k8s-node3"), "k8s-node1");
+    List<String> containerd =
+        new NextMinor(lab, state, releases)
+            .upgrade(inventory("k8s-node1", "k8s-node3"), "k8s-node1");
+
+    assertThat(containerd)
+        .as("one from a package stays; k8s-node3 has a copy")
+        .map(version -> version.substring(0, 3))
+        .containsExactly("2.2", "2.3", "2.2");
   }
 
   @Test

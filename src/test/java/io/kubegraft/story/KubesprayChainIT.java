@@ -205,7 +205,10 @@ class KubesprayChainIT {
   @Test
   @Order(9)
   void whatIsLeftIsUpgraded(Lab lab, @TempDir Path releases) {
-    new NextMinor(lab, state, releases).upgrade(inventory(List.of("k8s-node2")), "k8s-node2");
+    assertThat(
+            new NextMinor(lab, state, releases)
+                .upgrade(inventory(List.of("k8s-node2")), "k8s-node2"))
+        .allMatch(containerd -> containerd.startsWith("2.3."));
   }
 
   private static String inventory(List<String> controlPlanes) {

@@ -3,13 +3,15 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /// The upgrade of the chains.
 ///
 /// @param releases an empty folder
 record NextMinor(Lab lab, Path state, Path releases) {
   /// @param controlPlane where kubectl is asked afterwards
-  void upgrade(String inventory, String controlPlane) {
+  /// @return the version of containerd on each node
+  List<String> upgrade(String inventory, String controlPlane) {
     lab.release("1.36", releases);
     lab.spreadImages();
     Kubegraft kubegraft = new Kubegraft(lab, state);
@@ -25,12 +27,16 @@ record NextMinor(Lab lab, Path state, Path releases) {
             lab.must(
                 controlPlane,
                 "kubectl get nodes -o jsonpath='{range .items[*]}{..kubeletVersion}"
-                    + " {..containerRuntimeVersion} {.spec.unschedulable};{end}'"))
-        .matches("(v1\\.36\\.\\d+ containerd://2\\.3\\.\\d+ ;)+");
+                    + " {.spec.unschedulable};{end}'"))
+        .matches("(v1\\.36\\.\\d+ ;)+");
     assertThat(
             lab.must(controlPlane, "kubectl -n kube-system get pods -o jsonpath={..spec..image}"))
         .contains("kube-scheduler:v1.36.", "kube-proxy:v1.36.", "coredns:v1.14.")
         .doesNotContain(":v1.35.");
     assertThat(kubegraft.run(upgrade).mustBeOk()).contains("No changes");
+    return List.of(
+        lab.must(controlPlane, "kubectl get nodes -o jsonpath={..containerRuntimeVersion}")
+            .replace("containerd://", "")
+            .split(" "));
   }
 }
