@@ -2,6 +2,8 @@ package io.kubegraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.plan.step.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,9 +92,21 @@ class DocsTest {
       }
     }
 
-    assertThat(listedAs("kind")).containsExactlyInAnyOrderElementsOf(kinds);
+    assertThat(listedAs("kind"))
+        .as("the row `kind` of docs/json.md")
+        .containsExactlyInAnyOrderElementsOf(kinds);
+    List<String> phases = Stream.of(Phase.values()).map(Phase::id).toList();
     assertThat(listedAs("phase"))
-        .containsExactlyInAnyOrderElementsOf(Stream.of(Phase.values()).map(Phase::id).toList());
+        .as("the row `phase` of docs/json.md")
+        .containsExactlyInAnyOrderElementsOf(phases);
+    assertThat(
+            new ObjectMapper()
+                .readTree(Path.of("docs/plan.schema.json").toFile())
+                .findValue("phase")
+                .path("enum"))
+        .as("the phases in docs/plan.schema.json")
+        .map(JsonNode::asText)
+        .containsExactlyInAnyOrderElementsOf(phases);
   }
 
   private static List<String> listedAs(String field) throws IOException {

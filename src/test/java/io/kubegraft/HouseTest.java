@@ -257,8 +257,10 @@ class HouseTest {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(
-                Stream.of("grow", "remove", "replace", "endpoint", "upgrade", "recovery")
-                    .map(name -> HOUSE + "plan." + name)
+                WING_NAMES.stream()
+                    .filter(name ->
+                        name.startsWith("plan.") && WINGS.get(name).containsAll(OF_PLANNERS))
+                    .map(HOUSE::concat)
                     .toArray(String[]::new)))
         .check(PROGRAM);
   }

@@ -41,11 +41,8 @@ final class Problems implements IExecutionExceptionHandler, IParameterExceptionH
     Told told =
         told(
             problem instanceof NoInventoryException ? Misplaced.noInventory(parsed) : problem,
-            asked instanceof ApplyCommand
-                || asked instanceof RemoveCommand
-                || asked instanceof EndpointCommand
-                || asked instanceof ReplaceCommand
-                || asked instanceof RecoverCommand);
+            // Whatever changes a cluster asks first.
+            command.getCommandSpec().findOption("--yes") != null);
     int exitCode = tell(told.exitCode(), told.problem(), operator(asked));
     if (told.problem().code() == Code.DEFECT) {
       problem.printStackTrace(System.err);

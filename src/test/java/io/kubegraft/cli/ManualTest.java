@@ -51,7 +51,10 @@ class ManualTest {
     if (Boolean.getBoolean("view.golden.rewrite")) {
       Files.writeString(document, CommandReference.of(PROGRAM));
     }
-    assertThat(document).content().isEqualTo(CommandReference.of(PROGRAM));
+    assertThat(document)
+        .content()
+        .as("-Dview.golden.rewrite=true writes %s anew", document)
+        .isEqualTo(CommandReference.of(PROGRAM));
   }
 
   @Test

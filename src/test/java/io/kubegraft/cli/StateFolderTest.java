@@ -81,7 +81,7 @@ class StateFolderTest {
   }
 
   @Test
-  void aRemovalAndASavedPlanAreToldTheSame() throws Exception {
+  void otherChangesAndASavedPlanAreToldTheSame() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     Path plan = folder.resolve("plan.json");
     String inventory = folder.resolve("hosts.ini").toString();
@@ -91,6 +91,7 @@ class StateFolderTest {
     for (List<String> command :
         List.of(
             List.of("remove", "k8s-node1", "--yes", "-i", inventory),
+            List.of("upgrade", "--to=1.36", "--yes", "-i", inventory),
             List.of("apply", plan.toString()))) {
       refused(
           start(

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every operation, on clusters of many shapes, by runs that are killed anywhere and with hosts
 /// that die for a while: the {@link Laws} hold all the way, the next run always goes on, and in the
-/// end the wish has come true and the plan is empty. `-Dkubegraft.seed=N` begins with another seed.
+/// end the wish has come true and the plan is empty. `-Dkubegraft.seed=N` begins with another seed,
+/// and `-Dkubegraft.operation=NAME` takes only one.
 class ModelTest {
   private static final long FIRST = Long.getLong("kubegraft.seed", 1);
   private static final int SEEDS = Integer.getInteger("kubegraft.seeds", 170);
@@ -32,22 +33,28 @@ class ModelTest {
   /// Each with the kinds of steps that must have come up: else its seeds prove too little.
   static Stream<Arguments> operations() {
     return Stream.of(
-        operation(
-            "apply", Task::grow, "learner promote join apiserver proxy haproxy take-back verify"),
-        operation(
-            "remove",
-            Task::remove,
-            "drain forget stop etcd-remove etcd-clean apiserver kubeconfigs delete clean"),
-        operation("replace", Task::replace, "learner join forget stop etcd-remove delete"),
-        operation(
-            "endpoint",
-            Task::endpoint,
-            "certificate local-proxy own-name endpoint kube-proxy kubeadm-config"),
-        operation(
-            "upgrade",
-            Task::upgrade,
-            "etcd-v2-off new-etcd control-plane new-coredns new-containerd new-kubelet uncordon"),
-        operation("recover", Task::recover, "stand-aside copy-data alone follow"));
+            operation(
+                "apply",
+                Task::grow,
+                "learner promote join apiserver proxy haproxy take-back verify"),
+            operation(
+                "remove",
+                Task::remove,
+                "drain forget stop etcd-remove etcd-clean apiserver kubeconfigs delete clean"),
+            operation("replace", Task::replace, "learner join forget stop etcd-remove delete"),
+            operation(
+                "endpoint",
+                Task::endpoint,
+                "certificate local-proxy own-name endpoint kube-proxy kubeadm-config"),
+            operation(
+                "upgrade",
+                Task::upgrade,
+                "etcd-v2-off new-etcd control-plane new-coredns new-containerd new-kubelet uncordon"),
+            operation("recover", Task::recover, "stand-aside copy-data alone follow"))
+        .filter(each ->
+            ((Named<?>) each.get()[0])
+                .getName()
+                .matches(System.getProperty("kubegraft.operation", ".*")));
   }
 
   private static Arguments operation(String name, Function<Random, Task> tasks, String kinds) {

@@ -17,7 +17,10 @@ class CodeTextTest {
     if (Boolean.getBoolean("view.golden.rewrite")) {
       Files.writeString(DOCUMENT, CodeText.document());
     }
-    assertThat(DOCUMENT).content().isEqualTo(CodeText.document());
+    assertThat(DOCUMENT)
+        .content()
+        .as("-Dview.golden.rewrite=true writes %s anew", DOCUMENT)
+        .isEqualTo(CodeText.document());
   }
 
   @Test
