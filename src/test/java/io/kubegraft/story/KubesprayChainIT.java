@@ -205,6 +205,9 @@ class KubesprayChainIT {
   @Test
   @Order(9)
   void whatIsLeftIsUpgraded(Lab lab, @TempDir Path releases) {
+    // Each of the two nodes takes one pod of CoreDNS, and a rollout needs a free one.
+    lab.must("k8s-node2", "kubectl -n kube-system scale deployment coredns --replicas=1");
+
     assertThat(
             new NextMinor(lab, state, releases)
                 .upgrade(inventory(List.of("k8s-node2")), "k8s-node2"))

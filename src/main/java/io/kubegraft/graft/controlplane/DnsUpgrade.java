@@ -67,7 +67,12 @@ public final class DnsUpgrade implements Work {
         });
     api.coreDns().setImage(image);
     return new Waiting(limit, PAUSE, progress)
-        .timeout(() -> api.coreDns().missing(image, ready), LOOK);
+        .timeout(
+            () ->
+                api.coreDns()
+                    .missing(image, ready)
+                    .map(what -> api.coreDns().unscheduled().orElse(what)),
+            LOOK);
   }
 
   @Override

@@ -36,7 +36,8 @@ class DnsUpgradeTest extends AgainstFakeApi {
         DEPLOYMENT,
         """
         {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns"},
-         "spec": {"replicas": 2, "template": {"spec": {"containers": [{"image": "%s"}]}}},
+         "spec": {"replicas": 2, "selector": {"matchLabels": {"k8s-app": "kube-dns"}},
+                  "template": {"spec": {"containers": [{"image": "%s"}]}}},
          "status": {"replicas": 2, "updatedReplicas": %d, "availableReplicas": 2}}
         """
             .formatted(OLD, updated));
@@ -68,6 +69,22 @@ class DnsUpgradeTest extends AgainstFakeApi {
           .hasMessageContainingAll(
               "CoreDNS v1.14.6 did not get ready", OLD + " could not be put back");
     }
+  }
+
+  @Test
+  void aPodThatNoNodeTakesIsToldInTheSchedulersWords() {
+    fake.put(
+        "/api/v1/namespaces/kube-system/pods/coredns-7f-a",
+        """
+        {"kind": "Pod", "apiVersion": "v1",
+         "metadata": {"name": "coredns-7f-a", "labels": {"k8s-app": "kube-dns"},
+                      "ownerReferences": [{"name": "coredns-7f"}]},
+         "status": {"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False",
+           "reason": "Unschedulable", "message": "2 node(s) didn't match pod anti-affinity rules"}]}}
+        """);
+
+    assertThatThrownBy(() -> upgrade(1).act((_, _, _) -> {}))
+        .hasMessageContaining("no node takes its new pod: 2 node(s) didn't match");
   }
 
   @Test
