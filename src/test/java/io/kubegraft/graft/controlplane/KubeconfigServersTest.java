@@ -96,10 +96,19 @@ class KubeconfigServersTest {
     RootedHost host = new RootedHost("k8s-node4", folder);
     host.file(conf, "    server: https://10.0.0.11:6443\n");
     host.tool("systemctl", "exit 0");
-    KubeconfigServers work =
-        new KubeconfigServers(host, new Kubeconfigs(Map.of(conf, "https://10.0.0.12:6443")));
+    Kubeconfigs action = new Kubeconfigs(Map.of(conf, "https://10.0.0.12:6443"));
+    KubeconfigServers work = new KubeconfigServers(host, action);
+    HostThatTells killed =
+        new HostThatTells(
+            host,
+            script -> {
+              if (script.contains("systemctl restart")) {
+                throw new IllegalStateException("killed");
+              }
+            });
 
-    assertThatThrownBy(() -> work.act(killedAt("restarting"))).hasMessage("killed");
+    assertThatThrownBy(() -> new KubeconfigServers(killed, action).act((_, _, _) -> {}))
+        .hasMessage("killed");
 
     assertThat(host.text(conf)).contains("10.0.0.12");
     assertThat(work.check()).isFalse();
