@@ -12,6 +12,7 @@ import io.kubegraft.plan.step.ControlPlaneAction.Kubeconfigs;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,16 @@ class KubeconfigServersTest {
     };
   }
 
+  private static HostThatTells killedBefore(RootedHost host, Predicate<String> fatal) {
+    return new HostThatTells(
+        host,
+        script -> {
+          if (fatal.test(script)) {
+            throw new IllegalStateException("killed");
+          }
+        });
+  }
+
   /// What a plan is made from.
   static OnHost.Files probed(RootedHost host) {
     return (OnHost.Files) DiskProbe.read(host);
@@ -71,14 +82,7 @@ class KubeconfigServersTest {
     host.file(SCHEDULER, "    server: https://10.0.0.11:6443\n");
     host.process(7, "kube-scheduler");
     AtomicInteger scripts = new AtomicInteger();
-    HostThatTells killed =
-        new HostThatTells(
-            host,
-            _ -> {
-              if (scripts.incrementAndGet() == script) {
-                throw new IllegalStateException("killed");
-              }
-            });
+    HostThatTells killed = killedBefore(host, _ -> scripts.incrementAndGet() == script);
     Kubeconfigs action = new Kubeconfigs(Map.of(SCHEDULER, "https://10.0.0.12:6443"));
 
     assertThatThrownBy(() -> new KubeconfigServers(killed, action).act((_, _, _) -> {}))
@@ -98,14 +102,7 @@ class KubeconfigServersTest {
     host.tool("systemctl", "exit 0");
     Kubeconfigs action = new Kubeconfigs(Map.of(conf, "https://10.0.0.12:6443"));
     KubeconfigServers work = new KubeconfigServers(host, action);
-    HostThatTells killed =
-        new HostThatTells(
-            host,
-            script -> {
-              if (script.contains("systemctl restart")) {
-                throw new IllegalStateException("killed");
-              }
-            });
+    HostThatTells killed = killedBefore(host, script -> script.contains("systemctl restart"));
 
     assertThatThrownBy(() -> new KubeconfigServers(killed, action).act((_, _, _) -> {}))
         .hasMessage("killed");
