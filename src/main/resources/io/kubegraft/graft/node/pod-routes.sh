@@ -7,20 +7,35 @@
 of_pod_network() {
   case "$1 " in
     *' proto static '* | *' proto dhcp '* | *' proto ra '*) return 1 ;;
-    # Calico's and kube-router's.
-    'blackhole '*' proto bird '* | 'blackhole '*' proto 80 '* | *' dev tunl0 '* | *' dev tun-'*) return 0 ;;
+    # Calico's Felix, Calico's BIRD (the site may have a BIRD, too), and kube-router.
+    *' proto 80 '* | 'blackhole '*' proto bird '* | *' dev tunl0 proto bird '* | *' dev tun-'*' proto 17 '*) return 0 ;;
     *' via '*) gateway=${1#* via } ;;
     *) return 1 ;;
   esac
   case " $nodes " in *" ${gateway%% *} "*) ;; *) return 1 ;; esac
 }
 
+# The words of a route that tell it from others to the same block: without them the kernel deletes the first.
+selectors() {
+  # The kernel does not find a route by a next hop that is an object, or one of several.
+  case "$*" in *' nhid '* | *nexthop*) keys=' proto metric ' ;; *) keys=' via dev proto metric ' ;; esac
+  while [ $# -gt 1 ]; do
+    case $keys in *" $1 "*) printf '%s %s ' "$1" "$2" ;; esac
+    shift
+  done
+}
+
+routes() { ip -o "$family" route show root "$subnet" 2>/dev/null; }
+
 for subnet; do
   case $subnet in *:*) family=-6 ;; *) family=-4 ;; esac
-  ip -o "$family" route show root "$subnet" 2>/dev/null | while read -r route; do
+  routes | while read -r route; do
     of_pod_network "$route" || continue
     block=${route#blackhole }
     block=${block%% *}
-    [ "${block#*/}" = "${subnet#*/}" ] || ip "$family" route del "$block" || exit 1
+    [ "${block#*/}" != "${subnet#*/}" ] || continue
+    # A route may go by itself meanwhile.
+    # shellcheck disable=SC2046,SC2086 # They are words for ip.
+    ip "$family" route del ${route%%"$block"*}"$block" $(selectors $route) || ! routes | grep -qF "$route" || exit 1
   done || exit 1
 done

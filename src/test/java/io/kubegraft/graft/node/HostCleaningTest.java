@@ -342,31 +342,30 @@ class HostCleaningTest {
         .containsSubsequence("ipvsadm -C", "ip link delete kube-ipvs0");
   }
 
-  /// Of Flannel's host-gw, Calico and Cilium; then those of the site.
-  @Test
-  void routesOfThePodNetworkGoAndThoseOfTheSiteStay() {
-    host.file(
-        "/run/routes",
-        """
-        10.233.65.0/24 via 10.0.0.15 dev eth0
-        blackhole 10.233.66.0/26 proto bird
-        10.233.66.64/26 via 10.1.0.17 dev tunl0 proto bird onlink
-        10.233.67.0/24 via 10.0.0.17 dev eth0 proto kernel
-        10.233.64.0/18 via 10.0.0.15 dev eth0
-        10.233.68.0/24 via 10.0.0.15 dev eth0 proto static metric 100
-        10.233.69.0/24 via 10.0.0.1 dev eth0
-        10.233.70.0/24 dev eth1 proto kernel scope link src 10.233.70.16
-        prohibit 10.233.71.0/24
-        blackhole 10.233.72.0/24
-        """);
+  private void aRouteThatIpCannotDelete(String meanwhile) {
+    host.file("/run/routes", "10.233.65.0/24 via 10.0.0.15 dev eth0\n");
     host.tool(
-        "ip", "if [ \"$1\" = -o ]; then cat /run/routes; else echo \"ip $*\" >>/run/told; fi\n");
+        "ip",
+        "case $* in -o*10.233.64.0/18) cat /run/routes ;; *'route del'*) %s; exit 2 ;; esac\n"
+            .formatted(meanwhile));
+  }
+
+  @Test
+  void aRouteOfThePodNetworkThatStaysFailsTheStep() {
+    aRouteThatIpCannotDelete("echo 'Operation not permitted' >&2");
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {}))
+        .hasMessageContaining("Operation not permitted");
+  }
+
+  @Test
+  void aRouteThatGoesByItselfDoesNotFailTheStep() {
+    aRouteThatIpCannotDelete(": >/run/routes");
 
     work().act((_, _, _) -> {});
 
-    assertThat(told().lines().filter(line -> line.contains("route del")))
-        .map(line -> line.replace("ip -4 route del ", ""))
-        .containsExactly("10.233.65.0/24", "10.233.66.0/26", "10.233.66.64/26", "10.233.67.0/24");
+    assertThat(host.text("/run/routes")).isEmpty();
+    assertThat(host.has(KUBELET_CONF)).isFalse();
   }
 
   @Test

@@ -1,0 +1,82 @@
+package io.kubegraft.graft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// pod-routes.sh with the real `ip` and the kernel's routes, in a network namespace of its own.
+@Timeout(60)
+class PodRoutesTest {
+  private static final String SCRIPT =
+      """
+      set -e
+      for link in eth0 tunl0 tun-0a1b2c3d4e5 tun-office; do
+        [ -n "$(ip link show "$link" 2>/dev/null)" ] || ip link add "$link" type bridge
+        ip link set "$link" up
+      done
+      ip address add 10.0.0.16/24 dev eth0
+      ip nexthop add id 7 via 10.0.0.15 dev eth0
+      for route; do ip route append $route; done
+      set +e -- 10.233.64.0/18
+      nodes='10.0.0.15 10.0.0.17'
+      . src/main/resources/io/kubegraft/graft/node/pod-routes.sh
+      ip route show root 10.233.64.0/18
+      """;
+
+  private static List<String> leftOf(String... routes) throws IOException, InterruptedException {
+    assumeTrue(new ProcessBuilder("sh", "-c", "unshare --net ip link").start().waitFor() == 0);
+    ProcessBuilder builder = new ProcessBuilder("unshare", "--net", "sh", "-c", SCRIPT, "sh");
+    builder.redirectErrorStream(true).command().addAll(List.of(routes));
+    Process process = builder.start();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(said).isZero();
+    return said.lines().map(line -> line.replace("linkdown", "").strip()).toList();
+  }
+
+  /// Of Flannel's host-gw, Cilium, Calico and kube-router; 10.0.0.14 was a node.
+  @Test
+  void routesOfThePodNetworkGo() throws Exception {
+    assertThat(
+            leftOf(
+                "10.233.65.0/24 via 10.0.0.15 dev eth0",
+                "10.233.67.0/24 via 10.0.0.17 dev eth0 proto kernel",
+                "blackhole 10.233.66.0/26 proto bird",
+                "blackhole 10.233.66.192/26 proto 80",
+                "10.233.66.64/26 via 10.1.0.17 dev tunl0 proto bird onlink",
+                "10.233.66.128/26 via 10.0.0.14 dev eth0 proto 80",
+                "10.233.69.0/24 proto bird nexthop via 10.0.0.15 nexthop via 10.0.0.17",
+                "10.233.70.0/24 nhid 7 proto bgp metric 20",
+                "10.233.66.7 via 10.0.0.15 dev eth0 proto bird",
+                "10.233.68.0/24 dev tun-0a1b2c3d4e5 proto 17 src 10.0.0.16"))
+        .isEmpty();
+  }
+
+  @Test
+  void routesOfTheSiteStay() throws Exception {
+    String[] routes = {
+      "10.233.64.0/18 via 10.0.0.15 dev eth0",
+      "10.233.68.0/24 via 10.0.0.15 dev eth0 proto static metric 100",
+      "10.233.69.0/24 via 10.0.0.1 dev eth0",
+      "10.233.70.0/24 dev tun-office proto kernel scope link",
+      "10.233.71.0/24 dev tunl0 scope link",
+      "10.233.72.0/24 via 10.0.0.1 dev eth0 proto bird",
+      "prohibit 10.233.73.0/24",
+      "blackhole 10.233.74.0/24"
+    };
+
+    assertThat(leftOf(routes)).containsExactly(routes);
+  }
+
+  @Test
+  void ofTwoRoutesToOneBlockThatOfTheSiteStays() throws Exception {
+    String site = "10.233.65.0/24 via 10.0.0.1 dev eth0 proto static";
+
+    assertThat(leftOf(site, "10.233.65.0/24 via 10.0.0.15 dev eth0 proto bird metric 1024"))
+        .containsExactly(site);
+  }
+}
