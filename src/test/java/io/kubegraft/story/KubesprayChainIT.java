@@ -205,8 +205,13 @@ class KubesprayChainIT {
   @Test
   @Order(9)
   void whatIsLeftIsUpgraded(Lab lab, @TempDir Path releases) {
-    // Each of the two nodes takes one pod of CoreDNS, and a rollout needs a free one.
-    lab.must("k8s-node2", "kubectl -n kube-system scale deployment coredns --replicas=1");
+    // Each of the two nodes takes one pod of CoreDNS: the manual's advice lets its rollout begin.
+    lab.must(
+        "k8s-node2",
+        """
+        kubectl -n kube-system patch deployment coredns \
+          -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
+        """);
 
     assertThat(
             new NextMinor(lab, state, releases)

@@ -71,7 +71,8 @@ public final class DnsUpgrade implements Work {
             () ->
                 api.coreDns()
                     .missing(image, ready)
-                    .map(what -> api.coreDns().unscheduled().orElse(what)),
+                    .map(what ->
+                        what + api.coreDns().unscheduled().map(why -> "; " + why).orElse("")),
             LOOK);
   }
 

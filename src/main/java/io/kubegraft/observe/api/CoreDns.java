@@ -93,13 +93,13 @@ public final class CoreDns {
     return number(in(client).require().getStatus().getAvailableReplicas());
   }
 
-  /// What the scheduler says of a pod for which it finds no node. Kubespray up to v2.28 allows one
+  /// What the scheduler says of a pod for which it finds no node. Kubespray up to v2.23 allows one
   /// pod a node, and ends no old one before a new one runs: two nodes are then too few.
   public Optional<String> unscheduled() {
     return pods(in(client).require()).stream()
         .flatMap(pod -> pod.getStatus().getConditions().stream())
         .filter(condition -> "Unschedulable".equals(condition.getReason()))
-        .map(condition -> "no node takes its new pod: " + condition.getMessage())
+        .map(condition -> "no node takes one new pod: " + condition.getMessage())
         .findFirst();
   }
 

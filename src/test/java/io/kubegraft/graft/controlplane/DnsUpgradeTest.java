@@ -84,7 +84,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
         """);
 
     assertThatThrownBy(() -> upgrade(1).act((_, _, _) -> {}))
-        .hasMessageContaining("no node takes its new pod: 2 node(s) didn't match");
+        .hasMessageContaining("1 have another image; no node takes one new pod: 2 node(s) didn't");
   }
 
   @Test
