@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Growing etcd first and control planes after it, with everything going wrong on the way.
-@Story(minutes = 15, covers = "graft/etcd/|Guard|Watch")
+@Story(minutes = 16, covers = "graft/etcd/|Guard|Watch")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowFaultsIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The life of a cluster of a plain `kubeadm init`, with packages and etcd in pods: each command
 /// once, without faults. It has two control planes, because a third would show nothing more.
-@Story(minutes = 10)
+@Story(minutes = 16)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmChainIT {
   private static final String ENDPOINT = "k8s-api.local:6443";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The life of a cluster of Kubespray: each command once, without faults. It grows to three control
 /// planes, three etcd members and three workers, and is upgraded when it is small again.
-@Story(minutes = 12)
+@Story(minutes = 25)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayChainIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

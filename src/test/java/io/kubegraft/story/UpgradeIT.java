@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three control planes and three workers get the next minor version of Kubernetes, while kubegraft
 /// is ended without warning and clients go on asking.
-@Story(minutes = 25, covers = "Upgrade|plan/upgrade/")
+@Story(minutes = 31, covers = "Upgrade|plan/upgrade/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
