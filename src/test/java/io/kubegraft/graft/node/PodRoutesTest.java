@@ -1,19 +1,21 @@
 package io.kubegraft.graft.node;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.kubegraft.observe.host.LocalHost;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// pod-routes.sh with the real `ip` and the kernel's routes, in a network namespace of its own.
-@Timeout(60)
 class PodRoutesTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String SCRIPT =
       """
+      exec 2>&1
       set -e
       for link in eth0 tunl0 tun-0a1b2c3d4e5 tun-office; do
         [ -n "$(ip link show "$link" 2>/dev/null)" ] || ip link add "$link" type bridge
@@ -21,26 +23,27 @@ class PodRoutesTest {
       done
       ip address add 10.0.0.16/24 dev eth0
       ip nexthop add id 7 via 10.0.0.15 dev eth0
-      for route; do ip route append $route; done
+      ROUTES
       set +e -- 10.233.64.0/18
       nodes='10.0.0.15 10.0.0.17'
       . src/main/resources/io/kubegraft/graft/node/pod-routes.sh
       ip route show root 10.233.64.0/18
       """;
 
-  private static List<String> leftOf(String... routes) throws IOException, InterruptedException {
-    assumeTrue(new ProcessBuilder("sh", "-c", "unshare --net ip link").start().waitFor() == 0);
-    ProcessBuilder builder = new ProcessBuilder("unshare", "--net", "sh", "-c", SCRIPT, "sh");
-    builder.redirectErrorStream(true).command().addAll(List.of(routes));
-    Process process = builder.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
-    return said.lines().map(line -> line.replace("linkdown", "").strip()).toList();
+  private static List<String> leftOf(String... routes) {
+    assumeTrue(new LocalHost("sh").run("unshare --net ip link", LIMIT).ok(), "no unshare or ip");
+    String added =
+        Stream.of(routes).map(route -> "ip route append " + route).collect(joining("\n"));
+    return new LocalHost("unshare", "--net", "sh")
+        .must(SCRIPT.replace("ROUTES", added), LIMIT)
+        .lines()
+        .map(line -> line.replace("linkdown", "").strip())
+        .toList();
   }
 
   /// Of Flannel's host-gw, Cilium, Calico and kube-router; 10.0.0.14 was a node.
   @Test
-  void routesOfThePodNetworkGo() throws Exception {
+  void routesOfThePodNetworkGo() {
     assertThat(
             leftOf(
                 "10.233.65.0/24 via 10.0.0.15 dev eth0",
@@ -57,7 +60,7 @@ class PodRoutesTest {
   }
 
   @Test
-  void routesOfTheSiteStay() throws Exception {
+  void routesOfTheSiteStay() {
     String[] routes = {
       "10.233.64.0/18 via 10.0.0.15 dev eth0",
       "10.233.68.0/24 via 10.0.0.15 dev eth0 proto static metric 100",
@@ -73,7 +76,7 @@ class PodRoutesTest {
   }
 
   @Test
-  void ofTwoRoutesToOneBlockThatOfTheSiteStays() throws Exception {
+  void ofTwoRoutesToOneBlockThatOfTheSiteStays() {
     String site = "10.233.65.0/24 via 10.0.0.1 dev eth0 proto static";
 
     assertThat(leftOf(site, "10.233.65.0/24 via 10.0.0.15 dev eth0 proto bird metric 1024"))
