@@ -29,7 +29,11 @@ routes() { ip -o "$family" route show root "$subnet" 2>/dev/null; }
 
 for subnet; do
   case $subnet in *:*) family=-6 ;; *) family=-4 ;; esac
-  routes | while read -r route; do
+  if ! found=$(routes); then
+    echo "ip could not list the routes to $subnet: those of the pod network stay until a reboot"
+    continue
+  fi
+  printf '%s\n' "$found" | while read -r route; do
     of_pod_network "$route" || continue
     block=${route#blackhole }
     block=${block%% *}

@@ -22,20 +22,25 @@ class PodRoutesTest {
         ip link set "$link" up
       done
       ip address add 10.0.0.16/24 dev eth0
+      ip address add fd00::16/64 dev eth0 nodad
       ip nexthop add id 7 via 10.0.0.15 dev eth0
-      ROUTES
-      set +e -- 10.233.64.0/18
-      nodes='10.0.0.15 10.0.0.17'
+      BEFORE
+      set +e -- 10.233.64.0/18 fd85:1::/112
+      nodes='10.0.0.15 10.0.0.17 fd00::15'
       . src/main/resources/io/kubegraft/graft/node/pod-routes.sh
-      ip route show root 10.233.64.0/18
+      command ip -4 route show root "$1"
+      command ip -6 route show root "$2"
       """;
 
   private static List<String> leftOf(String... routes) {
+    return printedAfter(
+        Stream.of(routes).map(route -> "ip route append " + route).collect(joining("\n")));
+  }
+
+  private static List<String> printedAfter(String commands) {
     assumeTrue(new LocalHost("sh").run("unshare --net ip link", LIMIT).ok(), "no unshare or ip");
-    String added =
-        Stream.of(routes).map(route -> "ip route append " + route).collect(joining("\n"));
     return new LocalHost("unshare", "--net", "sh")
-        .must(SCRIPT.replace("ROUTES", added), LIMIT)
+        .must(SCRIPT.replace("BEFORE", commands), LIMIT)
         .lines()
         .map(line -> line.replace("linkdown", "").strip())
         .toList();
@@ -81,5 +86,25 @@ class PodRoutesTest {
 
     assertThat(leftOf(site, "10.233.65.0/24 via 10.0.0.15 dev eth0 proto bird metric 1024"))
         .containsExactly(site);
+  }
+
+  @Test
+  void ofIpv6RoutesOnlyThoseOfThePodNetworkGo() {
+    assertThat(
+            leftOf(
+                "fd85:1::100/120 via fd00::15 dev eth0",
+                "blackhole fd85:1::200/122 proto bird",
+                "fd85:1::300/120 via fd00::1 dev eth0"))
+        .singleElement()
+        .asString()
+        .startsWith("fd85:1::300/120 via fd00::1 ");
+  }
+
+  @Test
+  void routesThatCannotBeListedAreReported() {
+    assertThat(printedAfter("ip() { [ \"$2\" = -4 ]; }"))
+        .containsExactly(
+            "ip could not list the routes to fd85:1::/112: those of the pod network stay until a"
+                + " reboot");
   }
 }
