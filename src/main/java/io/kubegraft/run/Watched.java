@@ -16,6 +16,7 @@ import java.util.function.Function;
 /// took. What is measured must not be what keeps it busy.
 final class Watched {
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+  private static final System.Logger LOG = System.getLogger(Watched.class.getName());
 
   private final String name;
   private final Duration pace;
@@ -76,6 +77,9 @@ final class Watched {
                 continue;
               }
               long now = System.nanoTime();
+              if (tally.answers()) {
+                logIfUnanswered(what, reply);
+              }
               // What the first connection costs is felt by nobody but us.
               if (open || !reply.answered()) {
                 tally.count(asked, reply, now);
@@ -89,6 +93,17 @@ final class Watched {
             Thread.currentThread().interrupt();
           }
         });
+  }
+
+  /// The proof only counts failures; the run's log says why each silence began.
+  private void logIfUnanswered(String what, Reply reply) {
+    switch (reply) {
+      case Reply.Answered _ -> {}
+      case Reply.Failed(String why) ->
+          LOG.log(System.Logger.Level.INFO, "%s: a %s failed: %s".formatted(name, what, why));
+      case Reply.Unknown(String why) ->
+          LOG.log(System.Logger.Level.INFO, "%s: a %s was not sent: %s".formatted(name, what, why));
+    }
   }
 
   /// A server that gives no answer is asked again at once, so that its return is noticed.
