@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// A cluster of a plain `kubeadm init`: programs from packages, and etcd in pods.
-@Story(minutes = 55, covers = "MemberUpgrade|PodProgram|KubeProxy|ControlPlaneUpgrade")
+@Story(minutes = 38, covers = "MemberUpgrade|PodProgram|KubeProxy|ControlPlaneUpgrade")
 class KubeadmUpgradeIT extends UpgradeWithEtcd {
   private static final String IMAGE = "-ojsonpath={..image}";
 
