@@ -25,12 +25,13 @@ selectors() {
   done
 }
 
-routes() { ip -o "$family" route show root "$subnet" 2>/dev/null; }
+# Busybox's ip, which has no -V, does not show a route's protocol: a static route would look like one of the pod network.
+routes() { ip -V >/dev/null 2>&1 && ip -o "$family" route show root "$subnet" 2>/dev/null; }
 
 for subnet; do
   case $subnet in *:*) family=-6 ;; *) family=-4 ;; esac
   if ! found=$(routes); then
-    echo "ip could not list the routes to $subnet: those of the pod network stay until a reboot"
+    echo "the ip of iproute2 is missing or failed: pod routes in $subnet stay until a reboot"
     continue
   fi
   printf '%s\n' "$found" | while read -r route; do

@@ -102,9 +102,19 @@ class PodRoutesTest {
 
   @Test
   void routesThatCannotBeListedAreReported() {
-    assertThat(printedAfter("ip() { [ \"$2\" = -4 ]; }"))
+    assertThat(printedAfter("ip() { [ \"$2\" != -6 ]; }"))
         .containsExactly(
-            "ip could not list the routes to fd85:1::/112: those of the pod network stay until a"
+            "the ip of iproute2 is missing or failed: pod routes in fd85:1::/112 stay until a"
                 + " reboot");
+  }
+
+  @Test
+  void withBusyboxAStaticRouteViaANodeStays() {
+    assumeTrue(new LocalHost("sh").run("busybox ip link", LIMIT).ok(), "no busybox");
+    String site = "10.233.68.0/24 via 10.0.0.15 dev eth0 proto static";
+
+    assertThat(printedAfter("ip route add " + site + "; ip() { busybox ip \"$@\"; }"))
+        .contains(site)
+        .anyMatch(line -> line.endsWith("10.233.64.0/18 stay until a reboot"));
   }
 }
