@@ -1,6 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.run.RunFolder;
+import io.kubegraft.view.text.Columns;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.logging.ErrorManager;
@@ -8,6 +9,7 @@ import java.util.logging.FileHandler;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
@@ -22,6 +24,7 @@ public final class Logs {
     root.setLevel(debug ? Level.FINE : Level.INFO);
     for (Handler handler : root.getHandlers()) {
       handler.setLevel(debug ? Level.FINE : Level.OFF);
+      handler.setFormatter(new PlainText());
     }
   }
 
@@ -31,7 +34,7 @@ public final class Logs {
       System.setProperty(
           "java.util.logging.SimpleFormatter.format", "%1$tFT%1$tT.%1$tL %4$s %3$s: %5$s%6$s%n");
       FileHandler handler = new FileHandler(file.toString());
-      handler.setFormatter(new SimpleFormatter());
+      handler.setFormatter(new PlainText());
       handler.setLevel(Level.FINE);
       // A log that can't be written any more must not cover what the operator reads.
       handler.setErrorManager(new Silent());
@@ -42,6 +45,14 @@ public final class Logs {
       };
     } catch (IOException e) {
       throw RunFolder.unusable("the log can't be written to " + file, e);
+    }
+  }
+
+  /// The log holds what hosts and servers said, and is read on a terminal.
+  private static final class PlainText extends SimpleFormatter {
+    @Override
+    public String format(LogRecord record) {
+      return String.join("\n", Columns.lines(super.format(record))) + "\n";
     }
   }
 
