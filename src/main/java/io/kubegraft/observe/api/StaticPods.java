@@ -3,7 +3,10 @@ package io.kubegraft.observe.api;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.problem.Next;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,13 +124,21 @@ public final class StaticPods {
 
   /// What is not as it shall be; empty if each runs, is ready, and is shown as it is.
   public Optional<String> missing(String node) {
+    String answer;
+    try {
+      answer = client.raw("/api/v1/nodes/" + node + "/proxy/pods");
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      // A kubelet asks an API server who may ask. One that has just started has not read its roles
+      // yet and says no, which the kubelet remembers for 30 s.
+      return Optional.of("the kubelet can't be asked for its pods: " + ApiWords.of(e));
+    }
     PodList known =
         client
             .getKubernetesSerialization()
-            .unmarshal(
-                Objects.requireNonNullElse(
-                    client.raw("/api/v1/nodes/" + node + "/proxy/pods"), "{}"),
-                PodList.class);
+            .unmarshal(Objects.requireNonNullElse(answer, "{}"), PodList.class);
     // A kubelet that has just started says "items": null.
     Map<String, Pod> kubelets =
         Objects.requireNonNullElse(known.getItems(), List.<Pod>of()).stream()

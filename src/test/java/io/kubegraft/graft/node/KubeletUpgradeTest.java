@@ -8,12 +8,16 @@ import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,13 +73,17 @@ class KubeletUpgradeTest extends AgainstFakeApi {
   }
 
   private KubeletUpgrade upgrade(Consumer<Progress> gate) {
+    return upgrade(gate, Duration.ofMillis(400));
+  }
+
+  private KubeletUpgrade upgrade(Consumer<Progress> gate, Duration limit) {
     return new KubeletUpgrade(
         api,
         host,
         new UpgradeAction.Kubelet(
             "node4", "v1.36.3", List.of("kubelet", "kubeadm", "kubectl"), List.of(FLAGS)),
         gate,
-        Duration.ofMillis(400));
+        limit);
   }
 
   @Test
@@ -97,6 +105,34 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     fake.put("/api/v1/nodes/node4/proxy/pods", "{\"kind\":\"PodList\",\"items\":null}");
 
     assertThat(upgrade().check()).isTrue();
+  }
+
+  private static void kubeletRefuses(BooleanSupplier now) {
+    fake.refusing(call ->
+        Optional.of(new FakeApi.Refusal(403, 0, "Forbidden"))
+            .filter(_ -> call.endsWith("/proxy/pods") && now.getAsBoolean()));
+  }
+
+  @Test
+  void aNewKubeletThatRefusesTheApiServerAtFirstIsWaitedFor() {
+    runs("v1.36.3");
+    AtomicBoolean refused = new AtomicBoolean();
+    kubeletRefuses(() -> host.has("/run/restarted") && !refused.getAndSet(true));
+
+    upgrade(_ -> {}, Duration.ofSeconds(30)).act((_, _, _) -> {});
+
+    assertThat(refused).isTrue();
+    assertThat(host.text("/usr/local/bin/kubelet")).isEqualTo("new");
+  }
+
+  @Test
+  void aNewKubeletThatAlwaysRefusesTheApiServerIsTakenBack() {
+    runs("v1.36.3");
+    kubeletRefuses(() -> host.text("/usr/local/bin/kubelet").equals("new"));
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
+        .hasMessageContaining("k8s-node4: the kubelet can't be asked for its pods: it answers 403");
+    assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
   }
 
   @Test
