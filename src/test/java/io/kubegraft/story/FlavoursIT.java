@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that aren't all alike, beside a cluster of plain Debian 12 (or whatever the lab's machine
 /// runs): each is taken as it is, mended, or refused with words. `lab/flavours` has one folder for
-/// each. Two stories are told at a time; `-Dkubegraft.stories=all` tells all.
-@Story(minutes = 25, covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall")
+/// each.
+@Story(minutes = 20, covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets")
 class FlavoursIT {
   private static final String BY_SUDO =
       " ansible_user=operator ansible_become=true ansible_become_password=operator";

@@ -66,14 +66,20 @@ record PodPackets(Host host, String uid) {
   }
 
   /// A DNS query for a name's address (RFC 1035, 4.1), as `printf` takes it.
+  ///
+  /// The dd of uutils sends what follows the last line feed as a second datagram, and the length of
+  /// `kubernetes` is a line feed. So the query ends with one, in a cookie (RFC 7873) as dig's has.
   static String query(String name, boolean ipv6) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    bytes.writeBytes(new byte[] {'k', 'g', 1, 0, 0, 1, 0, 0, 0, 0, 0, 0});
+    bytes.writeBytes(new byte[] {'k', 'g', 1, 0, 0, 1, 0, 0, 0, 0, 0, 1});
     for (String label : name.split("\\.")) {
       bytes.write(label.length());
       bytes.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
     }
     bytes.writeBytes(new byte[] {0, 0, (byte) (ipv6 ? 28 : 1), 0, 1});
+    // The record OPT (41), for answers of 512 bytes, with the option COOKIE (10) of 8 bytes.
+    bytes.writeBytes(new byte[] {0, 0, 41, 2, 0, 0, 0, 0, 0, 0, 12, 0, 10, 0, 8});
+    bytes.writeBytes("kgtrial\n".getBytes(StandardCharsets.US_ASCII));
     StringBuilder escaped = new StringBuilder();
     for (byte each : bytes.toByteArray()) {
       escaped.append("\\%03o".formatted(each & 0xff));
