@@ -28,6 +28,8 @@ selectors() {
 # Busybox's ip, which has no -V, does not show a route's protocol: a static route would look like one of the pod network.
 routes() { ip -V >/dev/null 2>&1 && ip -o "$family" route show root "$subnet" 2>/dev/null; }
 
+is_gone() { left=$(routes) && ! printf '%s\n' "$left" | grep -qF "$1"; }
+
 for subnet; do
   case $subnet in *:*) family=-6 ;; *) family=-4 ;; esac
   if ! found=$(routes); then
@@ -41,6 +43,6 @@ for subnet; do
     [ "${block#*/}" != "${subnet#*/}" ] || continue
     # A route may go by itself meanwhile.
     # shellcheck disable=SC2046,SC2086 # They are words for ip.
-    ip "$family" route del ${route%%"$block"*}"$block" $(selectors $route) || ! routes | grep -qF "$route" || exit 1
+    ip "$family" route del ${route%%"$block"*}"$block" $(selectors $route) || is_gone "$route" || exit 1
   done || exit 1
 done

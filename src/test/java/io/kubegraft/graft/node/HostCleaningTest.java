@@ -359,6 +359,13 @@ class HostCleaningTest {
   }
 
   @Test
+  void aRouteThatCanNeitherBeDeletedNorListedAgainFailsTheStep() {
+    aRouteThatIpCannotDelete("rm /run/routes; echo 'Out of memory' >&2");
+
+    assertThatThrownBy(() -> work().act((_, _, _) -> {})).hasMessageContaining("Out of memory");
+  }
+
+  @Test
   void aRouteThatGoesByItselfDoesNotFailTheStep() {
     aRouteThatIpCannotDelete(": >/run/routes");
 
