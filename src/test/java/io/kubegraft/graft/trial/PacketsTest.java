@@ -124,6 +124,12 @@ class PacketsTest {
         .containsExactly("received 9", "received 0");
   }
 
+  /// FlavoursIT sends it with that dd.
+  @Test
+  void theQueryEndsWithALineFeedForTheDdOfUutils() {
+    assertThat(PodPackets.query("kubernetes.default", false)).endsWith("\\012");
+  }
+
   @Test
   void aNameServerThatIsNotThereIsToldFromOneThatIsSilent() throws Exception {
     String dns = "in_pod a \"dns '" + PodPackets.query("kubernetes.default", false) + "'\"";
