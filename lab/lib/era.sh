@@ -28,7 +28,8 @@ era_set() {
     1.32 | 1.33) etcd='etcd-3.5' ERA_PAUSE=3.10 ;;
     1.34) etcd='etcd-3.5' ;;
     1.35) ;;
-    1.36 | 1.37) containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
+    1.36) containerd=containerd-2.3 coredns=coredns-1.14.2 ERA_PAUSE=3.10.2 ;;
+    1.37) containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
     1.38) etcd=etcd-3.7 containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
     *) fail "no lab of Kubernetes $ERA; there are: ${ERAS[*]}" ;;
   esac
