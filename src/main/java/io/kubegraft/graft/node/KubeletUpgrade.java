@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// Puts a new kubelet in the place of the old one, and restarts it. Done is when the cluster shows
 /// the node Ready with the new version, and its static pods are ready: one of another minor version
 /// starts them anew, on a control plane the API server, too. If that doesn't come, the old program
-/// comes back, so a host is never left without a kubelet that works.
+/// comes back with its settings, so a host is never left without a kubelet that works.
 public final class KubeletUpgrade implements Work {
   /// A kubelet says NotReady at first; on a slow host it takes a while to look around.
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -91,12 +91,10 @@ public final class KubeletUpgrade implements Work {
                 .thenApply());
     gate.accept(progress);
     progress.at("restarting the kubelet");
+    String folder = Shell.quote(UpgradeAction.folder(action.version()));
     change(
-        "new_programs %s %s\ndrop_pause_flag %s"
-            .formatted(
-                Shell.quote(UpgradeAction.folder(action.version())),
-                Shell.words(action.programs()),
-                Shell.words(action.pauseFlagIn())));
+        "new_programs %1$s %2$s\ndrop_pause_flag %1$s %3$s"
+            .formatted(folder, Shell.words(action.programs()), Shell.words(action.pauseFlagIn())));
     Optional<String> failed = restarted(action.version(), progress);
     if (failed.isEmpty()) {
       return before + " → " + action.version();
@@ -107,7 +105,7 @@ public final class KubeletUpgrade implements Work {
         Rollback.to(
             "kubelet " + before,
             () -> {
-              change("restore \"$kubelet\"");
+              change("restore \"$kubelet\"\nold_settings " + folder);
               return restarted(before, progress);
             });
     throw new StepException(Code.UPGRADE, failed.get() + "\n" + back + log, next());

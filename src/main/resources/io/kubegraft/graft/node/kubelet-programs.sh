@@ -28,9 +28,25 @@ new_programs() {
   done
 }
 
-# drop_pause_flag FILE…
+without_pause_flag='s/--pod-infra-container-image[= ][^ "'\'']* \{0,1\}//'
+
+# drop_pause_flag FOLDER FILE…: the files are kept as they were, below the folder of the new release.
 drop_pause_flag() {
+  before=$1/before
+  shift
   for file; do
-    [ ! -e "$file" ] || sed -i 's/--pod-infra-container-image[= ][^ "'\'']* \{0,1\}//' "$file"
+    grep -qs -e --pod-infra-container-image "$file" || continue
+    mkdir -p "$before${file%/*}"
+    cp -p "$file" "$before$file"
+    sed -i "$without_pause_flag" "$(readlink -f "$file")"
+  done
+}
+
+# old_settings FOLDER: also those that a run before this one has changed, unless they were edited since.
+old_settings() {
+  [ -d "$1/before" ] || return 0
+  find "$1/before" -type f | while read -r kept; do
+    file=${kept#"$1/before"}
+    if sed "$without_pause_flag" "$kept" | cmp -s - "$file"; then put "$kept" "$(readlink -f "$file")"; fi
   done
 }

@@ -12,6 +12,8 @@ put() {
   fi
   sync "$2.kubegraft" 2>/dev/null || sync
   mv -f "$2.kubegraft" "$2"
+  # SELinux gives a new file its folder's label, and a service gets its rights from its program's.
+  if command -v restorecon >/dev/null 2>&1; then restorecon -F "$2"; fi
 }
 # replace NEW PLACE: done once more, it keeps the program that ran before.
 replace() {

@@ -216,4 +216,41 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
     assertThat(host.has("/run/restarted")).isFalse();
   }
+
+  /// Also where a run that was killed has taken the flag out.
+  @Test
+  void theOldKubeletComesBackWithItsFlags() {
+    String flags = "ARGS=\"--pod-infra-container-image=registry.k8s.io/pause:3.10 --v=2\"\n";
+    host.file(FLAGS, flags);
+    runs("v1.36.3");
+    upgrade().act((_, _, _) -> {});
+    runs("v1.35.4");
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).isInstanceOf(StepException.class);
+
+    assertThat(host.text(FLAGS)).isEqualTo(flags);
+  }
+
+  @Test
+  void flagsThatWereEditedSinceAreNotTakenBack() {
+    host.file(FLAGS, "ARGS=--pod-infra-container-image=registry.k8s.io/pause:3.10\n");
+    runs("v1.36.3");
+    upgrade().act((_, _, _) -> {});
+    host.file(FLAGS, "ARGS=--v=4\n");
+    runs("v1.35.4");
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).isInstanceOf(StepException.class);
+
+    assertThat(host.text(FLAGS)).isEqualTo("ARGS=--v=4\n");
+  }
+
+  @Test
+  void aProgramGetsTheSelinuxLabelOfItsPlace() {
+    runs("v1.36.3");
+    host.tool("restorecon", "echo \"${2##*/} $(cat \"$2\")\" >>/run/labelled");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/labelled").lines()).containsExactly("kubelet new", "kubeadm new");
+  }
 }
