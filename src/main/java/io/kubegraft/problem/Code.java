@@ -208,6 +208,12 @@ public enum Code {
       "kubeadm writes a new control plane's static pods from ConfigMap "
           + "kube-system/kubeadm-config. Where it differs from the running control planes, the "
           + "new one would behave differently."),
+  SECOND_MANIFEST(
+      Group.CLUSTER,
+      "Two files describe the same static pod",
+      "A kubelet reads every file in /etc/kubernetes/manifests whose name does not begin with a "
+          + "dot, a backup too. Of two for the same pod it runs one, so a change of the other may "
+          + "have no effect."),
   VERSION_SKEW(
       Group.CLUSTER,
       "The versions don't fit together",

@@ -1,6 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
@@ -13,7 +14,9 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
   }
 
   private static <F> Planned of(Operation<F> operation, Session session, F found) {
-    Plan plan = operation.plan(session.spec(), found);
+    Plan plan =
+        SoleManifests.admitted(
+            operation.plan(session.spec(), found), session.fleet(), session.forks());
     LiveCluster cluster = session.cluster();
     return new Planned(
         TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())

@@ -186,7 +186,11 @@ class StackedGrowthTest {
   @Test
   void podsThatSomebodyElsePutOnTheDonorAreNamed() {
     cluster.seen(
-        "k8s-node1", 11, facts -> facts.manifests.addAll(List.of("etcd.yaml", "kube-vip.yaml")));
+        "k8s-node1",
+        11,
+        facts ->
+            facts.manifests.addAll(
+                List.of("etcd.yaml", "kube-apiserver.yaml.bak", "kube-vip.yaml")));
 
     assertThat(plan(THREE).notes().toString())
         .contains("k8s-node1 also runs static pods that are not kubeadm's (kube-vip.yaml)");

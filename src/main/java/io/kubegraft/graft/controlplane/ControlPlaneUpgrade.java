@@ -7,6 +7,7 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.step.NeededImages;
+import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -14,6 +15,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.KubeadmPatches;
+import io.kubegraft.plan.controlplane.SecondManifests;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.problem.Code;
@@ -114,6 +116,7 @@ public final class ControlPlaneUpgrade implements Work {
     NeededImages.demand(
         host,
         Stream.of(Component.Name.values()).map(name -> image(repository, name.program())).toList());
+    SoleManifests.demand(host, SecondManifests.OF_KUBEADM);
     if (action.stacked()) {
       pinEtcd();
     }

@@ -2,6 +2,7 @@ package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.NeededImages;
+import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.step.CompanionAction;
@@ -60,6 +61,7 @@ final class PodProgram implements MemberProgram {
     if (IMAGE.matcher(pod.manifest(Code.UPGRADE_ETCD).text()).results().count() != 1) {
       throw failure(EtcdEnv.POD + " does not name exactly one image");
     }
+    SoleManifests.demand(host, List.of(pod.name()));
     NeededImages.demand(host, List.of(image));
   }
 

@@ -100,6 +100,7 @@ public record StaticPod(Host host, String name) {
   ///
   /// @param limit how long the kubelet may take to see a manifest, and the server to come up
   public void change(String text, Server server, Duration limit, Progress progress) {
+    SoleManifests.demand(host, List.of(name));
     PodRollout rollout = rollout(server, limit, progress);
     String before = rollout.manifest().text();
     // Not beside it: a kubelet takes what lies in that folder for a pod.

@@ -3,6 +3,7 @@ package io.kubegraft.operation.recover;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
@@ -81,7 +82,8 @@ public final class LostCluster implements AutoCloseable {
       survey = RemainsProbe.look(fleet, forks, etcd, core(spec), true);
     }
     Recovery recovery = Recovery.of(spec, survey);
-    return new Judged(recovery, recovery.plan(survey), survey, outage);
+    return new Judged(
+        recovery, SoleManifests.admitted(recovery.plan(survey), fleet, forks), survey, outage);
   }
 
   ClusterSpec spec() {

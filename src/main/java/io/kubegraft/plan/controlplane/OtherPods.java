@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 /// Static pods that somebody has put on a control plane: a new one doesn't get them, for their
 /// manifests may name the host.
 public final class OtherPods {
-  /// kubeadm's own, and Kubespray's local proxies, which are dealt with.
+  /// kubeadm's own, and Kubespray's local proxies, which are dealt with, and backups of them.
   private static final Pattern KNOWN =
       Pattern.compile(
-          "(etcd|kube-(apiserver|controller-manager|scheduler)|nginx-proxy)\\.ya?ml|haproxy\\.yml");
+          "((etcd|kube-(apiserver|controller-manager|scheduler)|nginx-proxy)\\.|haproxy\\.yml).*");
 
   private OtherPods() {}
 

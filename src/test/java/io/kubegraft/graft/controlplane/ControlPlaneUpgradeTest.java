@@ -198,4 +198,15 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
 
     assertThat(host.text("/run/called")).contains("--patches=" + patch.getParent());
   }
+
+  @Test
+  void kubeadmIsNotCalledBesideABackupOfAManifest() {
+    String pod = "kind: Pod\nmetadata: {name: kube-scheduler}\n";
+    host.file("/etc/kubernetes/manifests/kube-scheduler.yaml", pod);
+    host.file("/etc/kubernetes/manifests/kube-scheduler.yaml~", pod);
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
+        .hasMessageContaining("kube-scheduler.yaml~");
+    assertThat(host.has("/run/called")).isFalse();
+  }
 }

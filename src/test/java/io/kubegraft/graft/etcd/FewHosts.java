@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// A fleet of a few hosts at hand, one after the other. One that it doesn't have can't be reached.
-final class FewHosts implements Fleet {
+public final class FewHosts implements Fleet {
   private final Map<String, Host> hosts = new LinkedHashMap<>();
   private final Set<String> opened = new LinkedHashSet<>();
 
-  FewHosts(List<? extends Host> hosts) {
+  public FewHosts(List<? extends Host> hosts) {
     hosts.forEach(host -> this.hosts.put(host.name(), host));
   }
 
