@@ -104,26 +104,22 @@ public final class PackageInstall implements Work {
                               + newcomer.name()
                               + ", or one whose runtime is not from a package")));
     }
-    hold();
+    hold(progress);
     return action.packages().keySet().stream().sorted().collect(Collectors.joining(", "));
   }
 
   /// As on the donor: the next update of the host would bring another Kubernetes.
-  private void hold() {
+  private void hold(Progress progress) {
     if (action.held().isEmpty()) {
       return;
     }
+    String script =
+        Script.of("hold packages", "graft/node/packages-hold.sh")
+            .arguments(List.copyOf(action.held()))
+            .text();
     Output output =
-        proxy.run(
-            newcomer,
-            """
-            # hold packages
-            if command -v apt-mark >/dev/null 2>&1; then apt-mark hold %1$s >/dev/null
-            elif command -v dnf >/dev/null 2>&1; then with_proxy dnf -q versionlock add %1$s
-            else with_proxy yum -q versionlock add %1$s; fi
-            """
-                .formatted(Shell.words(action.held())),
-            LIMIT);
+        new PackageLock(newcomer)
+            .whenFree(progress, () -> proxy.run(newcomer, script, INSTALL_LIMIT));
     if (!output.ok()) {
       throw output.failure(newcomer.name());
     }

@@ -9,18 +9,21 @@ packages() {
     export DEBIAN_FRONTEND=noninteractive
     # An installation that was cut off goes on first: apt refuses everything else.
     dpkg --configure -a
-    apt-get update -q && apt-get install -y -q --no-install-recommends --allow-change-held-packages \
+    # It fails for one dead repository, though the others have what is wanted.
+    apt-get update -q
+    apt-get install -y -q --no-install-recommends --allow-change-held-packages \
       --allow-downgrades $deb && return
     apt-cache madison $names | head -n 8
   elif command -v dnf >/dev/null 2>&1; then
     # Kubernetes' repository excludes the kubelet. dnf 4 says "all" for what dnf 5 calls "*".
-    dnf install -y -q --setopt='disable_excludes=all,*' $rpm && return
+    dnf install -y -q --setopt='disable_excludes=all,*' --setopt='*.skip_if_unavailable=1' $rpm && return
     dnf list -q --showduplicates $names | tail -n 8
   elif command -v zypper >/dev/null 2>&1; then
-    zypper --non-interactive install --oldpackage $deb && return
+    # 106: it has installed them, and skipped a repository.
+    { zypper --non-interactive install --oldpackage $deb || [ $? = 106 ]; } && return
     zypper --non-interactive search -s --match-exact $names | tail -n 8
   elif command -v yum >/dev/null 2>&1; then
-    yum install -y -q --disableexcludes=all $rpm && return
+    yum install -y -q --disableexcludes=all --setopt='*.skip_if_unavailable=1' $rpm && return
     yum list -q --showduplicates $names | tail -n 8
   else
     echo "none of apt-get, dnf, zypper and yum is installed"

@@ -11,6 +11,7 @@ import io.kubegraft.problem.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,5 +74,35 @@ class PackageInstallTest {
   @Test
   void whatCanBeInstalledIsNotLookedForInstead() throws IOException {
     assertThat(on("exit 0").act((_, _, _) -> {})).isEqualTo("containerd");
+  }
+
+  @Test
+  void aDeadRepositoryStopsNothingThatTheOthersHave() throws IOException {
+    PackageInstall install = on("exit 0");
+    tool("apt-get", "[ $1 = install ] || { echo 'E: no Release file'; exit 100; }");
+
+    assertThat(install.act((_, _, _) -> {})).isEqualTo("containerd");
+  }
+
+  @Test
+  void aHostWithoutVersionlockGetsItBeforeAPackageIsHeld() throws IOException {
+    tool(
+        "dnf",
+        """
+        case $* in
+          'install -y -q dnf-command(versionlock)') : >"$0.plugin" ;;
+          *versionlock*) [ -e "$0.plugin" ] && echo "$*" >"$0.told" ;;
+        esac\
+        """);
+    // Without apt.
+    String dnf = "PATH=%s:$PATH\ncommand() { [ \"$2\" = dnf ]; }\n".formatted(folder);
+
+    new PackageInstall(
+            new LocalHost("sh").editing(script -> dnf + script),
+            new InstallPackages(Map.of("kubelet", "1.35.4"), List.of("kubelet")),
+            ProxyVariables.NONE)
+        .act((_, _, _) -> {});
+
+    assertThat(folder.resolve("dnf.told")).hasContent("-q versionlock add kubelet");
   }
 }
