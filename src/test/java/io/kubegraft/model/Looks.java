@@ -327,6 +327,7 @@ final class Looks {
             .filter(host -> host.ownName)
             .map(host -> host.name)
             .collect(Collectors.toSet()),
+        Map.of(),
         Map.of());
   }
 

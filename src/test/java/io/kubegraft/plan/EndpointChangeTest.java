@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.WayToApi;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.endpoint.EndpointChange;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.problem.Operator;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,6 +37,7 @@ class EndpointChangeTest {
   private final Map<String, String> silent = new HashMap<>();
   private final Set<String> own = new HashSet<>();
   private final Map<String, List<String>> images = new HashMap<>();
+  private final Map<String, WayToApi> ways = new HashMap<>();
   private boolean local;
   private Set<String> sans = Set.of("kubernetes", "10.200.70.11");
   private Optional<String> kubeProxy = Optional.of(FIRST);
@@ -80,7 +83,7 @@ class EndpointChangeTest {
             spec.nodeNames());
     return EndpointChange.plan(
         spec,
-        new EndpointChange.Found(cluster.state(), derived, kubeProxy, silent, own, images),
+        new EndpointChange.Found(cluster.state(), derived, kubeProxy, silent, own, images, ways),
         endpoint,
         local);
   }
@@ -229,5 +232,37 @@ class EndpointChangeTest {
     cluster.daemonSets.clear();
 
     assertThat(plan().steps().stream().map(Step::id)).doesNotContain("kube-proxy/k8s-node1");
+  }
+
+  private void proxied(String program, String exceptions) {
+    ways.put(
+        "k8s-node4",
+        new WayToApi(
+            List.of(new WayToApi.Proxied(program, "no_proxy", exceptions)), Optional.empty()));
+  }
+
+  @Test
+  void nobodyIsLedToAnEndpointThatItWouldAskAProxyFor() {
+    proxied("kubelet", "10.0.0.0/8");
+    assertRefused(plan(), "kubelet on k8s-node4 runs with HTTPS_PROXY, and its no_proxy does not");
+
+    local = true;
+    proxied("kube-proxy", "127.0.0.1, $(x)");
+    assertRefused(plan(), "Services would no longer follow their pods");
+    assertThat(plan().refusals().getFirst().next().inWords(Operator.unknown()))
+        .contains("no_proxy=127.0.0.1, $(x),api.example.org'");
+
+    proxied("kube-proxy", ".example.org");
+    assertThat(plan().refusals()).isEmpty();
+  }
+
+  @Test
+  void aNameThatTheNextBootTakesAwayIsRefusedOrWrittenForGood() {
+    ways.put("k8s-node5", new WayToApi(List.of(), Optional.of("/etc/cloud/templates/h.tmpl")));
+    assertRefused(plan(), "on k8s-node5 cloud-init writes /etc/hosts anew");
+
+    local = true;
+    own.add("k8s-node5");
+    assertThat(plan().steps().stream().map(Step::id)).contains("own-name/k8s-node5");
   }
 }

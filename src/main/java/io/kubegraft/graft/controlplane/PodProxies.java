@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.graft.step.StepException;
-import io.kubegraft.plan.host.Addresses;
+import io.kubegraft.plan.host.NoProxy;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
@@ -15,12 +15,10 @@ import io.kubegraft.remote.RemoteException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -41,6 +39,8 @@ final class PodProxies {
 
   /// Of the API server on that host.
   private String address = "";
+
+  private String port = "6443";
 
   private PodProxies() {}
 
@@ -81,6 +81,8 @@ final class PodProxies {
     for (JsonNode word : container.path("command")) {
       if (word.asText().startsWith("--advertise-address=")) {
         address = word.asText().substring(word.asText().indexOf('=') + 1);
+      } else if (program.equals("kube-apiserver") && word.asText().startsWith("--secure-port=")) {
+        port = word.asText().substring(word.asText().indexOf('=') + 1);
       }
     }
   }
@@ -91,25 +93,15 @@ final class PodProxies {
     for (Map<String, ObjectNode> ofProgram : variables.values()) {
       ofProgram.forEach((name, variable) -> {
         String value = variable.path("value").asText();
-        List<String> listed = Stream.of(value.split(",")).map(String::strip).toList();
         if (name.toLowerCase(Locale.ROOT).equals("no_proxy")
             && !address.isEmpty()
-            && listed.stream().anyMatch(entry -> covers(entry, address))
-            && listed.stream().noneMatch(entry -> covers(entry, newAddress))) {
+            && NoProxy.covers(value, address, port)
+            && !NoProxy.covers(value, newAddress, port)) {
           variable.put("value", value + "," + newAddress);
         }
       });
     }
     return this;
-  }
-
-  private static boolean covers(String entry, String address) {
-    String[] network = entry.split("/", 2);
-    return entry.equals(address)
-        || (network.length == 2
-            && Addresses.isAddress(network[0])
-            && network[1].matches("\\d{1,3}")
-            && Addresses.inOneNetwork(network[0], address, Integer.parseInt(network[1])));
   }
 
   /// The API server's as lines of shell, for a kubeadm before 1.22, whose join takes no patches.

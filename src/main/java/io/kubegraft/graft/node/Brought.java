@@ -56,8 +56,11 @@ final class Brought {
     }
   }
 
-  /// Before /etc/hosts gets the new text.
-  void rememberHosts(String old, String text) {
+  /// Before the host gets these texts of {@link HostsFile}.
+  void rememberHosts(Map<String, String> texts) {
+    remember(texts.keySet().stream().filter(path -> !path.equals(HostsFile.PATH)).toList());
+    String old = HostsFile.read(host);
+    String text = texts.getOrDefault(HostsFile.PATH, old);
     List<String> changes =
         Stream.concat(onlyIn(old, text).map("-"::concat), onlyIn(text, old).map("+"::concat))
             .toList();

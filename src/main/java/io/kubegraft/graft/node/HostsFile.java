@@ -2,10 +2,13 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.graft.copy.Rewrite;
+import io.kubegraft.observe.host.HostsTemplate;
 import io.kubegraft.remote.Host;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,22 +23,43 @@ final class HostsFile {
 
   private HostsFile() {}
 
-  /// The newcomer's whole /etc/hosts, or empty if nothing is wanted in it.
-  static Optional<String> wanted(
+  /// The newcomer's whole files by their paths; none if nothing is wanted in them.
+  static Map<String, String> wanted(
       NodeModel donor, Rewrite rewrite, List<String> lines, Host newcomer) {
-    if (donor.hostsBlock().isEmpty() && lines.isEmpty()) {
-      return Optional.empty();
+    Set<String> block = new LinkedHashSet<>(donor.hostsBlock());
+    donor.hostsBlock().stream().map(rewrite::apply).forEach(block::add);
+    return wanted(newcomer, lines, block);
+  }
+
+  /// cloud-init's template, where the host has one, comes first: a run that ends between the two
+  /// still finds /etc/hosts to do.
+  static Map<String, String> wanted(Host host, List<String> lines, Set<String> block) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    if (!block.isEmpty() || !lines.isEmpty()) {
+      HostsTemplate.of(host)
+          .ifPresent(it ->
+              texts.put(
+                  it.path(), with(it.text(), plain(lines), new LinkedHashSet<>(plain(block)))));
+      texts.put(PATH, with(read(host), lines, block));
     }
-    String text = read(newcomer);
+    return texts;
+  }
+
+  /// cloud-init would run what stands in braces. No address or name has them.
+  private static List<String> plain(Collection<String> lines) {
+    return lines.stream().map(line -> line.replaceAll("[{}$]", "")).toList();
+  }
+
+  private static String with(String file, List<String> lines, Set<String> block) {
+    String text = file;
     for (String line : lines) {
       text = withLine(text, line, lines);
     }
-    if (!donor.hostsBlock().isEmpty()) {
-      Set<String> block = new LinkedHashSet<>(donor.hostsBlock());
-      donor.hostsBlock().stream().map(rewrite::apply).forEach(block::add);
-      text = with(text, block);
-    }
-    return Optional.of(text);
+    return block.isEmpty() ? text : with(text, block);
+  }
+
+  static boolean isOne(String path) {
+    return path.equals(PATH) || path.startsWith("/etc/cloud/templates/hosts.");
   }
 
   static String read(Host host) {
@@ -43,12 +67,9 @@ final class HostsFile {
   }
 
   /// The names of the line mean its address and no other.
-  static String withLine(String file, String line) {
-    return withLine(file, line, List.of(line));
-  }
-
+  ///
   /// @param wanted lines that stay: a name may have an address of each family
-  private static String withLine(String file, String line, List<String> wanted) {
+  static String withLine(String file, String line, List<String> wanted) {
     List<String> names = words(line).subList(1, words(line).size());
     StringBuilder text = new StringBuilder();
     boolean there = false;

@@ -97,7 +97,7 @@ public final class NodeFiles implements Work {
     NodeModel model = withMade(donors, texts);
     Map<String, ModelFile> models = byPath(model);
     List<String> paths = new ArrayList<>(models.keySet());
-    paths.add(HostsFile.PATH);
+    texts.keySet().stream().filter(path -> !models.containsKey(path)).forEach(paths::add);
     PresentFiles present = PresentFiles.on(newcomer, paths);
     model.files().forEach(present::requireNoObstacle);
 
@@ -180,8 +180,11 @@ public final class NodeFiles implements Work {
     // Also those that need no copy: a file that the host has just like the donor is its own.
     brought.remember(
         need.model().files().stream().map(ModelFile::path).filter(site::contains).toList());
-    Optional.ofNullable(need.texts().get(HostsFile.PATH))
-        .ifPresent(text -> brought.rememberHosts(HostsFile.read(newcomer), text));
+    Map<String, String> hosts = new LinkedHashMap<>(need.texts());
+    hosts.keySet().removeIf(path -> !HostsFile.isOne(path));
+    if (!hosts.isEmpty()) {
+      brought.rememberHosts(hosts);
+    }
   }
 
   @Override
@@ -303,8 +306,7 @@ public final class NodeFiles implements Work {
         traces,
         Next.words("check these files on " + donor.name())
             .then(Next.kubegraft("plan --donor HOST").as("or another donor")));
-    HostsFile.wanted(model, rewrite, action.hostsLines(), newcomer)
-        .ifPresent(text -> texts.put(HostsFile.PATH, text));
+    texts.putAll(HostsFile.wanted(model, rewrite, action.hostsLines(), newcomer));
     return texts;
   }
 

@@ -13,7 +13,10 @@ import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Lets names of the API mean the host itself. Before, something must answer there: whoever asks by
 /// the name would find nobody.
@@ -34,17 +37,17 @@ public final class OwnNames implements Work {
     this.action = action;
   }
 
-  private String text() {
-    return HostsFile.read(host);
-  }
-
-  private String wanted() {
-    return HostsFile.withLine(text(), SELF + " " + String.join(" ", action.names()));
+  /// The texts that the host does not have yet, by their paths.
+  private Map<String, String> missing() {
+    Map<String, String> texts =
+        HostsFile.wanted(host, List.of(SELF + " " + String.join(" ", action.names())), Set.of());
+    texts.entrySet().removeIf(it -> host.readText(it.getKey()).equals(Optional.of(it.getValue())));
+    return texts;
   }
 
   @Override
   public boolean check() {
-    return wanted().equals(text());
+    return missing().isEmpty();
   }
 
   @Override
@@ -57,11 +60,16 @@ public final class OwnNames implements Work {
             Next.on(host.name(), "crictl ps -a")
                 .as("its API server or its local proxy must run")
                 .thenApply());
-    new Brought(host).rememberHosts(text(), wanted());
-    host.write(
-        HostsFile.PATH, wanted().getBytes(StandardCharsets.UTF_8), host.modeOf(HostsFile.PATH));
+    Map<String, String> texts = missing();
+    Brought brought = new Brought(host);
+    brought.rememberHosts(texts);
+    texts.forEach(
+        (path, text) -> host.write(path, text.getBytes(StandardCharsets.UTF_8), host.modeOf(path)));
+    brought.reload();
     host.must(Script.of("tell pods on the host's network", "graft/node/pod-hosts.sh"), LIMIT);
-    return String.join(", ", action.names()) + " leads to the host itself";
+    return String.join(", ", action.names())
+        + " leads to the host itself, by "
+        + String.join(" and ", texts.keySet());
   }
 
   private Optional<String> silent(int port) {

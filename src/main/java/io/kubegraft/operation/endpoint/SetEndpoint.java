@@ -3,17 +3,22 @@ package io.kubegraft.operation.endpoint;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.WayToApi;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
 import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.host.HostsTemplate;
 import io.kubegraft.observe.host.ImageProbe;
 import io.kubegraft.observe.host.NameProbe;
+import io.kubegraft.observe.host.ProxiedProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.endpoint.EndpointChange;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.role.HostsLines;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.remote.Host;
 import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
@@ -42,7 +47,21 @@ public record SetEndpoint(String endpoint, boolean local)
             .filter(host -> Newcomers.isLiveNode(host, state))
             .map(HostSpec::name)
             .toList();
-    Map<String, Derived.OnHost> files = SharedSurvey.files(fleet, new TreeSet<>(nodes), forks);
+    Map<String, Derived.OnHost> files =
+        new TreeMap<>(SharedSurvey.files(fleet, new TreeSet<>(nodes), forks));
+    Map<String, WayToApi> ways = new TreeMap<>();
+    fleet
+        .each(
+            nodes.stream().filter(host -> files.get(host) instanceof Derived.OnHost.Files).toList(),
+            forks,
+            host -> way(host, HostPort.host(endpoint)))
+        .forEach((name, outcome) -> {
+          switch (outcome) {
+            case Fleet.Outcome.Done<WayToApi>(WayToApi way) -> ways.put(name, way);
+            case Fleet.Outcome.Failed<WayToApi>(var problem) ->
+                files.put(name, new Derived.OnHost.NotSeen(problem.problem().what()));
+          }
+        });
     Map<String, String> silent = new TreeMap<>();
     int port = Integer.parseInt(HostPort.port(endpoint));
     fleet
@@ -99,7 +118,22 @@ public record SetEndpoint(String endpoint, boolean local)
         cluster.api().configMaps().kubeProxyServer(),
         silent,
         own,
-        images);
+        images,
+        ways);
+  }
+
+  static WayToApi way(Host host, String name) {
+    return new WayToApi(
+        ProxiedProbe.programs(host),
+        HostsTemplate.of(host)
+            .filter(template ->
+                !addresses(name, template.text())
+                    .containsAll(addresses(name, host.readText("/etc/hosts").orElse(""))))
+            .map(HostsTemplate::path));
+  }
+
+  private static List<String> addresses(String name, String hosts) {
+    return HostsLines.addresses(name, hosts.lines().toList());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.WayToApi;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
@@ -79,14 +80,17 @@ public final class EndpointChange {
   /// @param silent why the API does not answer at the new address, by the host that asked
   /// @param own hosts that already mean themselves by the name of the new address
   /// @param images that each worker has, by inventory name, where a local proxy needs one
+  /// @param ways of the hosts that could be read
   public record Found(
       ClusterState state,
       Derived derived,
       Optional<String> kubeProxy,
       Map<String, String> silent,
       Set<String> own,
-      Map<String, List<String>> images) {
+      Map<String, List<String>> images,
+      Map<String, WayToApi> ways) {
     public Found {
+      ways = Map.copyOf(ways);
       silent = Map.copyOf(silent);
       own = Set.copyOf(own);
       images = Map.copyOf(images);
@@ -124,6 +128,7 @@ public final class EndpointChange {
     refusals.addAll(api.beforeGrowing());
     new EtcdSoundness(spec, state, List.of()).always().ifPresent(refusals::add);
     ofOneNode().or(local ? this::notLocal : this::unanswered).ifPresent(refusals::add);
+    refusals.addAll(new Detours(found.ways(), endpoint).refusals(local));
     return refusals;
   }
 
@@ -200,7 +205,7 @@ public final class EndpointChange {
     List<Step> all = new ArrayList<>();
     new TreeMap<>(found.derived().hosts())
         .forEach((host, seen) -> {
-          if (seen instanceof OnHost.Files files && !found.own().contains(host)) {
+          if (seen instanceof OnHost.Files files && !isOwnForGood(host)) {
             boolean proxied =
                 !files.upstreams().isEmpty()
                     || spec.host(host)
@@ -219,6 +224,11 @@ public final class EndpointChange {
           }
         });
     return all;
+  }
+
+  private boolean isOwnForGood(String host) {
+    return found.own().contains(host)
+        && Optional.ofNullable(found.ways().get(host)).flatMap(WayToApi::forgets).isEmpty();
   }
 
   /// With the image of another worker, where it has none.

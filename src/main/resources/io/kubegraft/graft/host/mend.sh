@@ -116,10 +116,14 @@ install_tools() {
   return 1
 }
 
+. ../../observe/host/hosts-template.sh
 own_name() {
-  # A last line without an end.
-  if [ -s /etc/hosts ] && [ "$(tail -c 1 /etc/hosts)" ]; then say >>/etc/hosts || return 1; fi
-  say "127.0.1.1 $1" >>/etc/hosts
+  for file in $(hosts_template) /etc/hosts; do
+    if grep -qsxF "127.0.1.1 $1" "$file"; then continue; fi
+    # A last line without an end.
+    if [ -s "$file" ] && [ "$(tail -c 1 "$file")" ]; then say >>"$file" || return 1; fi
+    say "127.0.1.1 $1" >>"$file" || return 1
+  done
 }
 
 # try_packages MANAGER PACKAGE…: installs those that a repository has. A repository that doesn't

@@ -121,6 +121,19 @@ class HostRepairTest {
   }
 
   @Test
+  void itsNameIsAlsoWhereCloudInitWritesEtcHostsFrom() throws IOException {
+    String template = "/etc/cloud/templates/hosts.suse.tmpl";
+    put("/proc/sys/kernel/hostname", "unheard-of.invalid\n");
+    put("/etc/hosts", "# from " + template + "\n");
+    put(template, "127.0.0.1 localhost\n");
+
+    mend(host("sh"), List.of(new Mend.OwnName("unheard-of.invalid")));
+
+    assertThat(lines(template))
+        .containsExactly("127.0.0.1 localhost", "127.0.1.1 unheard-of.invalid");
+  }
+
+  @Test
   void aSecondMendTouchesNothing() throws IOException {
     put("/etc/fstab", FSTAB);
     List<Mend> mends =

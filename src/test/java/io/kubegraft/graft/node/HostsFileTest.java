@@ -49,7 +49,7 @@ final class HostsFileTest {
         10.0.0.8 lb.local
         10.0.0.7 other.local
         """;
-    String with = HostsFile.withLine(old, "10.0.0.9 lb.local");
+    String with = HostsFile.withLine(old, "10.0.0.9 lb.local", List.of());
 
     assertThat(with)
         .isEqualTo(
@@ -59,6 +59,6 @@ final class HostsFileTest {
             10.0.0.7 other.local
             10.0.0.9 lb.local
             """);
-    assertThat(HostsFile.withLine(with, "10.0.0.9 lb.local")).isEqualTo(with);
+    assertThat(HostsFile.withLine(with, "10.0.0.9 lb.local", List.of())).isEqualTo(with);
   }
 }

@@ -51,4 +51,23 @@ class OwnNamesTest {
         .doesNotContain("10.0.0.1");
     assertThat(host.text(OTHER)).isEqualTo("# Kubernetes-managed hosts file.\n10.233.64.5 web\n");
   }
+
+  @Test
+  void theNameSurvivesABootWhereCloudInitWritesEtcHosts() {
+    RootedHost host = new RootedHost("k8s-node6", folder);
+    assumeTrue(LocalHost.has("openssl") && CloudInit.canBoot(host), "no openssl or no Jinja");
+    CloudInit.manages(host, "10.0.0.1 api.local\n");
+    host.file("/etc/hosts", host.text("/etc/hosts").replace("10.0.0.1", "127.0.0.1"));
+    OwnNames names = new OwnNames(host, new OwnName(List.of("api.local"), "6443"));
+    assertThat(names.check()).isFalse();
+
+    try (TlsDoor doors = new TlsDoor(keys)) {
+      doors.pair("api", "IP:127.0.0.1");
+      host.port("127.0.0.1", 6443, doors.open("api"));
+      names.act((_, _, _) -> {});
+    }
+
+    assertThat(CloudInit.boot(host)).endsWith("127.0.1.1 vm.example vm\n127.0.0.1 api.local\n");
+    assertThat(names.check()).isTrue();
+  }
 }

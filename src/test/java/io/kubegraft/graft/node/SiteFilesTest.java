@@ -398,6 +398,28 @@ class SiteFilesTest {
   }
 
   @Test
+  void linesOfEtcHostsSurviveABootAsTextUntilTheHostLeaves() {
+    assumeTrue(CloudInit.canBoot(newcomer), "Jinja is not on this machine");
+    CloudInit.manages(newcomer, "127.0.0.1 localhost\n");
+    String before = newcomer.text("/etc/hosts");
+    donor.file(HOSTS_TOML, "");
+    donor.file(
+        "/etc/hosts",
+        """
+        10.1.0.1 r.example
+        # Ansible inventory hosts BEGIN
+        10.1.0.7 n{{6*7}}
+        # Ansible inventory hosts END
+        """);
+
+    bring();
+
+    assertThat(CloudInit.boot(newcomer)).contains("10.1.0.1 r.example\n", "10.1.0.7 n6*7\n");
+    new Brought(newcomer).takeAway();
+    assertThat(CloudInit.boot(newcomer)).isEqualTo(before);
+  }
+
+  @Test
   void linesThatOthersAddedToEtcHostsStay() {
     donor.file("/etc/hosts", "10.1.0.3 app.example\n");
     bring();
