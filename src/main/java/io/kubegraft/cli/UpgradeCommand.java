@@ -86,8 +86,8 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
       names = "--check",
       paramLabel = "COMMAND",
       description =
-          "Run this here first, and after each node or group of nodes: COMMAND VERSION NODE…; continue"
-              + " only if it succeeds.")
+          "Run this here before anything is changed, after each version's control planes, and after"
+              + " each node or group of nodes: COMMAND VERSION NODE…; continue only if it succeeds.")
   private Optional<String> check = Optional.empty();
 
   @Mixin private SourceOptions sources = new SourceOptions();
@@ -152,6 +152,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
         limit.map(pattern -> Inventories.select(sources.read(), "--limit", List.of(pattern))),
         places(),
         check,
+        false,
         draining.eviction(),
         acceptPending,
         Set.copyOf(acceptedDaemonSets),

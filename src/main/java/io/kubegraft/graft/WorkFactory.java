@@ -14,6 +14,7 @@ import io.kubegraft.graft.controlplane.HealthGate;
 import io.kubegraft.graft.controlplane.JoinControlPlaneNode;
 import io.kubegraft.graft.controlplane.JoiningMember;
 import io.kubegraft.graft.controlplane.KeepalivedUpdate;
+import io.kubegraft.graft.controlplane.KubeProxyRollout;
 import io.kubegraft.graft.controlplane.KubeProxyServer;
 import io.kubegraft.graft.controlplane.KubeadmConfigMap;
 import io.kubegraft.graft.controlplane.KubeconfigServers;
@@ -67,6 +68,7 @@ import io.kubegraft.graft.node.ServingCertificate;
 import io.kubegraft.graft.node.UpgradeCheck;
 import io.kubegraft.graft.node.UpgradeCordon;
 import io.kubegraft.graft.node.UpgradeDrain;
+import io.kubegraft.graft.node.UpgradePause;
 import io.kubegraft.graft.node.UpgradeUncordon;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
@@ -194,6 +196,8 @@ public final class WorkFactory {
       case CompanionAction.Runc runc -> new RuncUpgrade(host, runc);
       case CompanionAction.Dns dns -> new DnsUpgrade(cluster.api(), dns);
       case UpgradeAction.Check check -> new UpgradeCheck(check);
+      case UpgradeAction.Pause _ -> new UpgradePause();
+      case UpgradeAction.Rollout rollout -> new KubeProxyRollout(cluster.api(), rollout);
       case UpgradeAction.Uncordon uncordon ->
           new UpgradeUncordon(
               cluster.api(), host, uncordon, trial(host, uncordon.nodeName(), uncordon.trial()));

@@ -430,7 +430,7 @@ public enum Code {
   UPGRADE_CHECK(
       Group.STEPS,
       "Your own check failed during an upgrade",
-      "The command of `--check` ended with another exit status than 0. No further node is touched. "
+      "The command of `--check` ended with another exit status than 0. Nothing further is touched. "
           + "The same command runs the check again, and then continues where it stopped."),
   IMAGES(
       Group.STEPS,

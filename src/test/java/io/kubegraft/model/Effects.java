@@ -310,6 +310,8 @@ final class Effects {
       case UpgradeAction.SendRelease _,
           UpgradeAction.CopyRelease _,
           UpgradeAction.Check _,
+          UpgradeAction.Pause _,
+          UpgradeAction.Rollout _,
           CompanionAction.Runc _ ->
           List.of(Effects::nothing);
       case CompanionAction.Dns dns -> List.of(() -> cluster.dns = dns.source());

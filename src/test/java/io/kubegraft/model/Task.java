@@ -215,6 +215,7 @@ record Task(
             Optional.empty(),
             1 + random.nextInt(2),
             Optional.empty(),
+            false,
             EVICTION,
             true,
             Set.of(),

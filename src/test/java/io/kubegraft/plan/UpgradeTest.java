@@ -212,9 +212,8 @@ class UpgradeTest {
   }
 
   @Test
-  void thereIsNoWayBack() {
+  void thereIsNoWayBackToAnotherMinorVersion() {
     assertRefused(world.has("v1.34.2").plan("1.34"), "no way back");
-    assertRefused(world.has("v1.35.2").plan("1.35.2"), "no way back");
   }
 
   /// Its API server is new, and the rest of it old.
@@ -247,7 +246,7 @@ class UpgradeTest {
           assertThat(left.host()).isEqualTo("w-2");
           assertThat(left.what()).contains("--register-schedulable", "v1.36.3");
         });
-    assertThat(ids(plan, UpgradeAction.Kubelet.class)).hasSize(5).doesNotContain("w-2");
+    assertThat(plan.steps()).isEmpty();
   }
 
   @Test
@@ -365,7 +364,7 @@ class UpgradeTest {
 
   @Test
   void aNodeThatCannotGoAlongSetsALimitForAllOthers() {
-    world.silent.put("w-3", new Problem(Code.SSH_UNREACHABLE, "no route", Next.none()));
+    world.cluster.node("w-3", 26, Map.of(), List.of(), new Health.Unhealthy("NotReady"));
     world.has("v1.37.1", "v1.38.1", "v1.39.1");
 
     assertThat(world.plan("1.38").refusals()).isEmpty();

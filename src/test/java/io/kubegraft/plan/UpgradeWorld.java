@@ -101,6 +101,7 @@ public final class UpgradeWorld {
   final Map<String, Set<String>> mixed = new TreeMap<>();
 
   Optional<String> check = Optional.empty();
+  boolean pause;
   String architecture = "amd64";
   ClusterSpec spec;
 
@@ -219,6 +220,10 @@ public final class UpgradeWorld {
   }
 
   Plan plan(String to) {
+    return plan(WantedVersion.parse(to).orElseThrow());
+  }
+
+  Plan plan(WantedVersion to) {
     int last = 21;
     cluster.members.clear();
     for (Map.Entry<String, String> member : etcd.entrySet()) {
@@ -283,12 +288,13 @@ public final class UpgradeWorld {
                 releases,
                 companions),
             new UpgradeRequest(
-                WantedVersion.parse(to).orElseThrow(),
+                to,
                 "releases",
                 wanted,
                 limit,
                 atOnce,
                 check,
+                pause,
                 eviction,
                 pending,
                 Set.of(),

@@ -26,7 +26,7 @@ import java.util.Map;
 /// It counts only once it has been looked at: its last 32 bytes are the SHA-256 of the rest, etcd's
 /// own tool opens it and gives a hash and at least the revision that the member had before it was
 /// taken. Until then it has a temporary name, and is deleted however the script ends. The oldest of
-/// ours go, and nobody else's.
+/// ours go, and nobody else's; the first one of an upgrade is not among them.
 public final class EtcdSnapshot implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,6 +52,7 @@ public final class EtcdSnapshot implements Work {
                 .with("folder", action.folder())
                 .with("url", action.clientUrl())
                 .with("keep", Math.max(1, action.keep()))
+                .with("upgrade", action.upgrade().orElse(""))
                 .with("seconds", SAVING),
             LIMIT);
     Map<String, String> told = new HashMap<>();

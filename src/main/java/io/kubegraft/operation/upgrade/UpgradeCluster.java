@@ -3,6 +3,7 @@ package io.kubegraft.operation.upgrade;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.plan.Plan;
@@ -25,7 +26,7 @@ public final class UpgradeCluster implements Operation<UpgradeFindings> {
   private final Trials trials = new Trials();
   private final Optional<Inventory> mirrors;
 
-  /// With the exact version, once a site has named it.
+  /// With the exact version, once the cluster or a site has named it.
   private UpgradeRequest wanted;
 
   /// @param mirrors names the sites for what the folder of releases lacks; empty for no downloads
@@ -36,12 +37,14 @@ public final class UpgradeCluster implements Operation<UpgradeFindings> {
 
   @Override
   public UpgradeFindings survey(Session session) {
+    UpgradeSurvey survey = look(session);
+    KubeApi api = session.cluster().api();
+    wanted = wanted.to(wanted.to().in(session.spec(), api.nodes().all(), api.releases().read()));
     if (mirrors.isEmpty()) {
-      return look(session).with(wanted, trials);
+      return survey.with(wanted, trials);
     }
     ReleaseCache cache = cache(session, mirrors.get());
-    wanted = wanted.to(cache.exact(wanted.to()));
-    UpgradeSurvey survey = look(session);
+    wanted = wanted.to(wanted.to().meaning(cache.exact(wanted.to()).exactly().orElseThrow()));
     // Which companions are needed is known only with the releases of Kubernetes.
     Set<Lacking> fetched = new HashSet<>();
     while (true) {

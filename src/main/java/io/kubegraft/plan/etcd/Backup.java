@@ -41,18 +41,30 @@ public final class Backup {
       ClusterState state,
       String why,
       Collection<Step> after) {
-    return add(section, spec, state, why, after, KEPT);
+    return add(section, spec, state, why, after, KEPT, Optional.empty());
   }
 
-  /// In the middle of a change that can't be taken back: the snapshot from before it must stay,
-  /// however often the run is begun again.
-  public static Optional<Step> addBesideAll(
+  /// Before a part of an upgrade that can't be taken back.
+  ///
+  /// @param upgrade the version to which all of it goes
+  /// @param begun whether this part is: then the snapshot from before it must stay, however often
+  ///   the run is begun again
+  public static Optional<Step> inUpgrade(
       StepList.Section section,
       ClusterSpec spec,
       ClusterState state,
+      String upgrade,
+      boolean begun,
       String why,
       Collection<Step> after) {
-    return add(section, spec, state, why + "; no older snapshot is deleted", after, ALL);
+    return add(
+        section,
+        spec,
+        state,
+        begun ? why + "; no older snapshot is deleted" : why,
+        after,
+        begun ? ALL : KEPT,
+        Optional.of(upgrade));
   }
 
   /// Taken from the first by name of those that are well. Not from the leader: another one may lead
@@ -63,7 +75,8 @@ public final class Backup {
       ClusterState state,
       String why,
       Collection<Step> after,
-      int keep) {
+      int keep,
+      Optional<String> upgrade) {
     return state.etcd().voters().stream()
         .filter(EtcdHosts::isStartedVoter)
         .filter(member -> EtcdHosts.hostOf(member, spec, state).isPresent())
@@ -74,7 +87,11 @@ public final class Backup {
             section.add(
                 EtcdHosts.hostOf(source, spec, state).orElseThrow().name(),
                 new EtcdAction.Snapshot(
-                    source.name(), EtcdHosts.clientUrl(source).orElseThrow(), FOLDER, keep),
+                    source.name(),
+                    EtcdHosts.clientUrl(source).orElseThrow(),
+                    FOLDER,
+                    keep,
+                    upgrade),
                 why,
                 after));
   }

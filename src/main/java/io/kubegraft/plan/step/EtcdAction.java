@@ -9,6 +9,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Steps that make a host an etcd member.
@@ -19,7 +20,11 @@ public sealed interface EtcdAction extends Action {
   /// @param clientUrl where it is asked
   /// @param folder where snapshots of ours lie on that host
   /// @param keep how many of ours are kept there, this one included
-  record Snapshot(String member, String clientUrl, String folder, int keep) implements EtcdAction {
+  /// @param upgrade the version to which one goes, if it is of an upgrade: its first snapshot is
+  ///   kept apart from the others
+  record Snapshot(
+      String member, String clientUrl, String folder, int keep, Optional<String> upgrade)
+      implements EtcdAction {
     @Override
     public List<PlannedFile> writes() {
       return List.of(PlannedFile.made(folder + "/", "etcdctl, a snapshot of " + member));

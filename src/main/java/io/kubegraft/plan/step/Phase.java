@@ -20,6 +20,8 @@ public enum Phase {
   API_SERVERS("Existing API servers", false),
   ENDPOINT("The API's new address", true),
   FINISH("Finish and check", true),
+  CHECK("Before the upgrade", false),
+  PAUSE("Pause before", false),
   RELEASE("Programs and images of", true),
   ETCD_UPGRADE("etcd to", false),
   CONTROL_PLANE_UPGRADE("Control planes to", false),

@@ -19,11 +19,13 @@ public sealed interface UpgradeAction extends Action
         UpgradeAction.CopyRelease,
         UpgradeAction.EndV2,
         UpgradeAction.ControlPlane,
+        UpgradeAction.Rollout,
         UpgradeAction.Cordon,
         UpgradeAction.Drain,
         UpgradeAction.Kubelet,
         UpgradeAction.Uncordon,
-        UpgradeAction.Check {
+        UpgradeAction.Check,
+        UpgradeAction.Pause {
   /// Label of a node that an upgrade has cordoned, and will uncordon.
   String LABEL = "kubegraft.io/upgrading";
 
@@ -188,6 +190,20 @@ public sealed interface UpgradeAction extends Action
     }
   }
 
+  /// Waits until kube-proxy's DaemonSet has replaced its pods.
+  record Rollout(String version) implements UpgradeAction {
+    @Override
+    public Handling handling() {
+      return new Handling("rollout", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(10);
+    }
+
+    @Override
+    public String inWords() {
+      return "wait until kube-proxy " + version + " runs on every node";
+    }
+  }
+
   /// No new pod comes to a node until it is done.
   record Cordon(String nodeName, String version) implements UpgradeAction {
     @Override
@@ -311,6 +327,7 @@ public sealed interface UpgradeAction extends Action
 
   /// The operator's own check, run where kubegraft runs.
   ///
+  /// @param version that the API servers run by then
   /// @param nodes that have just been upgraded
   record Check(String version, List<String> nodes, String command) implements UpgradeAction {
     public Check {
@@ -333,6 +350,20 @@ public sealed interface UpgradeAction extends Action
     @Override
     public String inWords() {
       return String.join(" ", "run here: " + command, version, String.join(" ", nodes)).strip();
+    }
+  }
+
+  /// It is begun, and done, when the operator has agreed to go on to that version.
+  record Pause(String version) implements UpgradeAction {
+    @Override
+    public Handling handling() {
+      return new Handling("pause", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(0);
+    }
+
+    @Override
+    public String inWords() {
+      return "ask you whether to go on to " + version;
     }
   }
 }

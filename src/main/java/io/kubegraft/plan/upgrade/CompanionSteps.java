@@ -18,14 +18,23 @@ import java.util.List;
 
 /// The steps by which etcd, containerd, runc and CoreDNS go along with Kubernetes. Each method gets
 /// the steps that its own wait for, and returns those that the next ones must wait for.
+///
+/// @param upgrade what snapshots call it
 record CompanionSteps(
-    StepList steps, ClusterSpec spec, ClusterState state, LiveHosts hosts, CompanionWay way) {
+    StepList steps,
+    ClusterSpec spec,
+    ClusterState state,
+    LiveHosts hosts,
+    CompanionWay way,
+    String upgrade) {
   List<Step> etcd(Version pass, List<Step> before) {
     List<Step> last = before;
     for (CompanionWay.EtcdRound round : way.etcd(pass)) {
       StepList.Section section = steps.in(Phase.ETCD_UPGRADE, round.file().version().toString());
+      boolean begun = round.members().size() < state.etcd().members().size();
+      String why = "there is no way back once all members are new";
       last =
-          Backup.add(section, spec, state, "there is no way back once all members are new", last)
+          Backup.inUpgrade(section, spec, state, upgrade, begun, why, last)
               .map(List::of)
               .orElse(last);
       for (EtcdMember member : round.servingV2()) {

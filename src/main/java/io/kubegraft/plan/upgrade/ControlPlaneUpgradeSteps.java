@@ -15,8 +15,15 @@ import io.kubegraft.release.Version;
 import java.util.List;
 
 /// The steps by which the control planes get one version: a snapshot, then one after the other.
+///
+/// @param upgrade what snapshots call it
 record ControlPlaneUpgradeSteps(
-    StepList steps, ClusterSpec spec, ClusterState state, LiveHosts hosts, LiveVersions versions) {
+    StepList steps,
+    ClusterSpec spec,
+    ClusterState state,
+    LiveHosts hosts,
+    LiveVersions versions,
+    String upgrade) {
   /// The first one changes what all have in common. Where that is all that a run was cut off
   /// before, the coordinator does it.
   List<Step> upgrade(Version version, Version kubeadm, List<Step> before) {
@@ -47,12 +54,21 @@ record ControlPlaneUpgradeSteps(
     return last;
   }
 
+  List<Step> rollout(Version version, List<Step> before) {
+    return List.of(
+        steps
+            .in(Phase.CONTROL_PLANE_UPGRADE, version.toString())
+            .add(
+                state.api().coordinator(),
+                new UpgradeAction.Rollout(version.toString()),
+                "what follows counts on Services that work on every node",
+                before));
+  }
+
   private List<Step> snapshot(StepList.Section section, Version version, List<Step> before) {
     String why = "a newer API server may store what an older one does not understand";
     boolean begun = versions.newestServer().compareTo(version) >= 0;
-    return (begun
-            ? Backup.addBesideAll(section, spec, state, why, before)
-            : Backup.add(section, spec, state, why, before))
+    return Backup.inUpgrade(section, spec, state, upgrade, begun, why, before)
         .map(List::of)
         .orElse(before);
   }

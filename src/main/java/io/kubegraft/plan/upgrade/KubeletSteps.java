@@ -26,7 +26,8 @@ record KubeletSteps(
     UpgradeRequest wanted,
     LiveHosts hosts,
     LiveVersions versions,
-    CompanionSteps companions) {
+    CompanionSteps companions,
+    Checkpoints checkpoints) {
   /// Nodes that a run has cordoned before it was cut off serve again first; one whose kubelet is
   /// next is gone on with.
   List<Step> unfinished(List<HostSpec> going, List<Pass> passes) {
@@ -35,7 +36,9 @@ record KubeletSteps(
     return going.stream()
         .filter(host -> hosts.isMarked(host) || hosts.has(host, UpgradeAction.DRAINED))
         .filter(host ->
-            next.filter(pass -> versions.isBehind(host.nodeName(), pass.version())).isEmpty())
+            next.filter(
+                    pass -> versions.changesKubelet(host.nodeName(), pass.version(), wanted.to()))
+                .isEmpty())
         .map(host ->
             uncordon(
                 steps.in(Phase.FINISH),
@@ -52,11 +55,10 @@ record KubeletSteps(
     List<Step> last = before;
     List<List<HostSpec>> waves =
         new Waves(hosts, found.occupancy(), wanted.atOnce())
-            .of(going.stream().filter(it -> versions.isBehind(it.nodeName(), version)).toList());
-    if (!waves.isEmpty()) {
-      // What failed after the last run's node must be well before another one is touched.
-      last = checked(version, waves.getFirst().getFirst(), List.of(), before);
-    }
+            .of(
+                going.stream()
+                    .filter(it -> versions.changesKubelet(it.nodeName(), version, wanted.to()))
+                    .toList());
     List<HostSpec> siblings = hosts.siblings();
     for (List<HostSpec> wave : waves) {
       NodeTrial trial = trial(siblings, wave);
@@ -66,26 +68,12 @@ record KubeletSteps(
         versions.kubeletReaches(host.nodeName(), version);
       }
       all.addAll(ends);
-      last = checked(version, wave.getLast(), wave.stream().map(HostSpec::nodeName).toList(), ends);
+      last =
+          checkpoints.after(
+              version, wave.getLast().name(), wave.stream().map(HostSpec::nodeName).toList(), ends);
       all.addAll(last);
     }
     return all;
-  }
-
-  /// The operator's own check, if there is one, before anybody else is touched.
-  private List<Step> checked(Version version, HostSpec host, List<String> nodes, List<Step> done) {
-    return wanted
-        .check()
-        .map(command ->
-            List.of(
-                steps
-                    .in(Phase.NODE_UPGRADE, version.toString())
-                    .add(
-                        host.name(),
-                        new UpgradeAction.Check(version.toString(), nodes, command),
-                        "you asked for it (--check)",
-                        done)))
-        .orElse(done);
   }
 
   /// Beside a node that is not upgraded at the same time.

@@ -89,8 +89,10 @@ public final class LiveVersions {
     return Optional.ofNullable(kubelets.get(node)).orElseThrow();
   }
 
-  public boolean isBehind(String node, Version version) {
-    return kubelet(node).compareTo(version) < 0;
+  /// Whether its kubelet is older, or of a patch release that is taken back.
+  boolean changesKubelet(String node, Version version, WantedVersion to) {
+    return kubelet(node).compareTo(version) < 0
+        || (to.takesBack(kubelet(node)) && version.minor().equals(to.minor()));
   }
 
   public boolean isControlPlaneAt(String node, Version version) {

@@ -79,7 +79,9 @@ public record ReleaseSteps(
         all.add(borrowedKubeadm(pass.version(), release(kubeadm, machine)));
       }
     }
-    if (pass.kubelets() && goes && versions.isBehind(host.nodeName(), pass.version())) {
+    if (pass.kubelets()
+        && goes
+        && versions.changesKubelet(host.nodeName(), pass.version(), wanted.to())) {
       files.addAll(EnumSet.of(ReleaseFile.KUBELET, ReleaseFile.KUBEADM, ReleaseFile.KUBECTL));
     }
     all.addAll(files(release(pass.version(), machine), files));

@@ -36,13 +36,13 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
             .distinct()
             .filter(minor ->
                 Optional.ofNullable(releases.get(minor))
-                    // What runs already is not taken back.
-                    .filter(it -> !it.minor().equals(newest.minor()) || it.compareTo(newest) >= 0)
+                    // What runs already is not taken back unasked.
+                    .filter(it ->
+                        !it.minor().equals(newest.minor())
+                            || it.compareTo(newest) >= 0
+                            || wanted.to().takesBack(newest))
                     .isEmpty())
-            .map(minor ->
-                minor.equals(wanted.to().minor())
-                    ? wanted.to()
-                    : new WantedVersion(minor, Optional.empty()))
+            .map(wanted.to()::onTheWay)
             .toList();
     return missing.isEmpty()
         ? Optional.empty()
@@ -93,6 +93,11 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
         fetch(releases.isEmpty() ? List.of(wanted.to().toString()) : releases, lacking.machines())
             .then(fromNode(lacking, from))
             .thenApply()
+            .then(
+                wanted.to().isContinued() && !releases.isEmpty()
+                    ? Next.words(
+                        "or name another patch release with --to: the control planes get it too")
+                    : Next.none())
             .then(
                 kept.isEmpty()
                     ? Next.none()

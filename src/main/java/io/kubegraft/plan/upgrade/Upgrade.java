@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 /// 3. Control planes follow one by one, the one through which the cluster is read last.
 /// 4. Then the kubelets, one node after the other: cordon, drain, change, prove, uncordon. So a
 ///    kubelet is never newer than an API server.
+///
+/// {@link Checkpoints} stand before the first pass, between passes and between nodes.
 public final class Upgrade {
   private final ClusterSpec spec;
   private final UpgradeFindings found;
@@ -70,7 +72,8 @@ public final class Upgrade {
   public record Outcome(Plan plan, Optional<Lacking> lacking) {}
 
   public static Outcome plan(ClusterSpec spec, UpgradeFindings found, UpgradeRequest wanted) {
-    return new Upgrade(spec, found, wanted).plan();
+    WantedVersion meant = wanted.to().in(spec, found.state().nodes(), found.running());
+    return new Upgrade(spec, found, wanted.to(meant)).plan();
   }
 
   private Outcome plan() {
@@ -94,7 +97,8 @@ public final class Upgrade {
 
   private Outcome plan(List<Node> known, Map<Minor, Version> releases) {
     Version target = Optional.ofNullable(releases.get(wanted.to().minor())).orElseThrow();
-    List<LeftOut> leftOut = admission.leftBehind(passes(names(known), target, releases), versions);
+    List<Pass> ofAll = passes(names(known), target, releases);
+    List<LeftOut> leftOut = admission.leftBehind(ofAll, versions);
     Set<String> behind = leftOut.stream().map(LeftOut::host).collect(Collectors.toSet());
     List<HostSpec> going =
         known.stream()
@@ -112,7 +116,9 @@ public final class Upgrade {
                 admission
                     .staleEndpoints()
                     .filter(_ -> passes.stream().anyMatch(Pass::controlPlanes)),
-                limits.tooFarBehind(going, target),
+                limits
+                    .tooFarBehind(going, target)
+                    .or(() -> limits.aheadOfKubelets(leftOut, target)),
                 FalseMembers.refusal(found.surroundings().falseMembers())
                     .filter(_ -> passes.stream().anyMatch(Pass::controlPlanes)),
                 room(going, drained))
@@ -127,8 +133,21 @@ public final class Upgrade {
       return refused(late, leftOut, lacking);
     }
     List<Note> notes = notes(drained, obstacles, target);
+    if (wanted.limit().isPresent()) {
+      limits
+          .outsideTheLimit(
+              new UpgradeAdmission(spec, found, wanted.unlimited()).leftBehind(ofAll, versions),
+              target)
+          .ifPresent(notes::add);
+    }
+    if (wanted.pause() && passes.size() == 1) {
+      notes.add(new Note("--pause asks between versions, and this upgrade has only one"));
+    }
+    List<Note> meaning = meaning(target);
     boolean newMinor = versions.isNewMinor(target);
-    addSteps(passes, releases, going, way);
+    // The same on every day: before its control planes have the version, a patch may be published.
+    String upgrade = newMinor ? target.minor().toString() : target.numbers();
+    addSteps(passes, releases, going, way, upgrade);
     notes.addAll(way.notes());
     if (newMinor) {
       notes.addAll(new Cautions(found, target.minor(), newRuntimes()).notes());
@@ -139,9 +158,27 @@ public final class Upgrade {
             steps.all(),
             List.of(),
             leftOut,
-            steps.all().isEmpty() ? done(going, target) : notes,
+            Stream.concat(
+                    meaning.stream(),
+                    (steps.all().isEmpty() ? done(going, target) : notes).stream())
+                .toList(),
             opens()),
         Optional.empty());
+  }
+
+  /// Where the operator may have expected another version.
+  private List<Note> meaning(Version target) {
+    if (wanted.to().isContinued()) {
+      return List.of(
+          new Note(
+              ("--to %s means %s until every node has it: the upgrade began with that release."
+                      + " For another one, name its patch release")
+                  .formatted(target.minor(), target.numbers())));
+    }
+    return wanted.to().takesBack(versions.newestServer())
+        ? List.of(
+            new Note("the cluster is taken back from " + versions.newestServer() + " to " + target))
+        : List.of();
   }
 
   private Optional<Refusal> room(List<HostSpec> going, Set<String> drained) {
@@ -169,7 +206,7 @@ public final class Upgrade {
         versions.oldestKubelet(nodes),
         target,
         versions.isServedAt(target),
-        nodes.stream().allMatch(node -> versions.kubelet(node).compareTo(target) >= 0),
+        nodes.stream().noneMatch(node -> versions.changesKubelet(node, target, wanted.to())),
         releases);
   }
 
@@ -186,25 +223,52 @@ public final class Upgrade {
   }
 
   private void addSteps(
-      List<Pass> passes, Map<Minor, Version> releases, List<HostSpec> going, CompanionWay way) {
+      List<Pass> passes,
+      Map<Minor, Version> releases,
+      List<HostSpec> going,
+      CompanionWay way,
+      String upgrade) {
     ReleaseSteps releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions, way);
-    CompanionSteps companions = new CompanionSteps(steps, spec, state, hosts, way);
+    CompanionSteps companions = new CompanionSteps(steps, spec, state, hosts, way, upgrade);
     ControlPlaneUpgradeSteps controlPlanes =
-        new ControlPlaneUpgradeSteps(steps, spec, state, hosts, versions);
-    KubeletSteps kubelets = new KubeletSteps(steps, found, wanted, hosts, versions, companions);
+        new ControlPlaneUpgradeSteps(steps, spec, state, hosts, versions, upgrade);
+    Checkpoints checkpoints = new Checkpoints(steps, wanted);
+    KubeletSteps kubelets =
+        new KubeletSteps(steps, found, wanted, hosts, versions, companions, checkpoints);
     List<Step> last = kubelets.unfinished(going, passes);
     for (Pass pass : passes) {
       Version version = pass.version();
+      // These steps touch no host: they stand under the name of the first one that is upgraded.
+      String first =
+          hosts.inTurn(going).stream()
+              .filter(it ->
+                  pass.controlPlanes()
+                      || versions.changesKubelet(it.nodeName(), version, wanted.to()))
+              .map(HostSpec::name)
+              .findFirst()
+              .orElse(state.api().coordinator());
+      last =
+          pass.equals(passes.getFirst())
+              ? checkpoints.first(versions.oldestServer(), first, last)
+              : checkpoints.pause(version, first, last);
       Version kubeadm = Objects.requireNonNull(releases.get(UpgradePath.kubeadm(version.minor())));
       last =
           Stream.concat(releaseSteps.bring(pass, kubeadm, going, last).stream(), last.stream())
               .toList();
+      List<Step> brought = last;
       last = companions.etcd(version, last);
       if (pass.controlPlanes()) {
         last = controlPlanes.upgrade(version, kubeadm, last);
+        if (versions.changesKubeProxy(version)
+            && (wanted.check().isPresent() || !pass.equals(passes.getLast()))) {
+          last = controlPlanes.rollout(version, last);
+        }
         versions.controlPlanesReach(version);
       }
       last = companions.dns(version, last);
+      if (!last.equals(brought)) {
+        last = checkpoints.after(version, first, List.of(), last);
+      }
       if (pass.kubelets()) {
         last = kubelets.upgrade(version, going, last);
       }

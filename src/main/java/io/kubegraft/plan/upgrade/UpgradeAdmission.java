@@ -215,7 +215,7 @@ final class UpgradeAdmission {
               passes.stream()
                   .anyMatch(pass ->
                       pass.kubelets()
-                          && versions.kubelet(node.name()).compareTo(pass.version()) < 0))
+                          && versions.changesKubelet(node.name(), pass.version(), wanted.to())))
           .flatMap(node -> leftBehind(host, node, passes, versions.kubelet(node.name())))
           .ifPresent(all::add);
     }

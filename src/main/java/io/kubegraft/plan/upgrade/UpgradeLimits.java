@@ -5,11 +5,15 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.List;
@@ -22,13 +26,18 @@ record UpgradeLimits(
     ClusterSpec spec, ClusterState state, UpgradeRequest wanted, LiveVersions versions) {
   Optional<Refusal> backwards() {
     Version newest = versions.newestServer();
-    boolean older =
-        wanted
-            .to()
-            .exactly()
-            .map(version -> version.compareTo(newest) < 0)
-            .orElse(wanted.to().minor().compareTo(newest.minor()) < 0);
-    return older
+    Optional<Version> found = wanted.to().exactly().filter(_ -> !wanted.to().named());
+    if (found
+        .filter(it -> it.minor().equals(newest.minor()) && it.compareTo(newest) < 0)
+        .isPresent()) {
+      return Optional.of(
+          new Refusal(
+              Code.UPGRADE_REFUSED,
+              "the cluster runs %s, and the newest %s of the site is older: %s"
+                  .formatted(newest, newest.minor(), found.get()),
+              Next.words("name the patch release that you want with --to")));
+    }
+    return wanted.to().minor().compareTo(newest.minor()) < 0
         ? Optional.of(
             new Refusal(
                 Code.UPGRADE_REFUSED,
@@ -71,6 +80,56 @@ record UpgradeLimits(
                 "the control planes are upgraded first, all of them, and --limit leaves out "
                     + Many.names(others),
                 Next.words("upgrade the control planes: --limit with their group, or all hosts")));
+  }
+
+  /// API servers can't go back to an older minor version, so they wait for every node that works.
+  /// One that is not Ready may never come back; `--limit` accepts that others stay behind.
+  Optional<Refusal> aheadOfKubelets(List<LeftOut> leftOut, Version target) {
+    List<String> stay = stayForGood(leftOut, target).stream().map(LeftOut::host).toList();
+    if (stay.isEmpty()) {
+      return Optional.empty();
+    }
+    Next mend = Next.words("do what is shown below for each of these hosts");
+    String without = stay.stream().map(host -> ",!" + host).collect(Collectors.joining());
+    Next accept =
+        wanted.limit().isPresent()
+            ? Next.words("or leave them out of --limit, if they may stay behind")
+            : Next.applyWith("--limit " + Shell.quote("all" + without))
+                .as("or this, if they may stay behind");
+    boolean workers =
+        Newcomers.liveControlPlanes(spec, state).stream()
+            .noneMatch(host -> stay.contains(host.name()));
+    return Optional.of(
+        new Refusal(
+            Code.UPGRADE_REFUSED,
+            "the control planes would go to %s, from where there is no way back, and the kubelet on %s could not follow"
+                .formatted(target.minor(), Many.names(stay)),
+            workers ? mend.then(accept) : mend));
+  }
+
+  /// The same of nodes that `--limit` leaves for another day.
+  Optional<Note> outsideTheLimit(List<LeftOut> unlimited, Version target) {
+    List<LeftOut> stay = stayForGood(unlimited, target);
+    return stay.stream()
+        .findFirst()
+        .map(first ->
+            new Note(
+                "outside of --limit, the kubelet on %s could not follow the control planes to %s as things are; %s"
+                    .formatted(
+                        Many.names(stay.stream().map(LeftOut::host).toList()),
+                        target.minor(),
+                        Problem.on(first.host(), first.what().replace("\n", "; ")))));
+  }
+
+  private List<LeftOut> stayForGood(List<LeftOut> leftOut, Version target) {
+    return leftOut.stream()
+        .filter(_ -> versions.newestServer().minor().compareTo(target.minor()) < 0)
+        .filter(left ->
+            spec.host(left.host())
+                .flatMap(host -> state.node(host.nodeName()))
+                .filter(node -> node.ready().isHealthy())
+                .isPresent())
+        .toList();
   }
 
   Optional<Refusal> tooFarBehind(List<HostSpec> going, Version target) {

@@ -11,6 +11,7 @@ import java.util.Set;
 /// @param limit inventory names of those whose kubelets may be changed (`--limit`); empty means all
 /// @param atOnce so many workers are away at the same time, once the first ones are done
 /// @param check the operator's command that is run after each step of the way (`--check`)
+/// @param pause whether the operator is asked between passes (`--pause`)
 /// @param pending whether pods may wait while their node is upgraded (`--accept-pending`)
 /// @param daemonSets `namespace/name` of those whose pods nodes may go without
 ///   (`--accept-daemonset`)
@@ -24,6 +25,7 @@ public record UpgradeRequest(
     Optional<Set<String>> limit,
     int atOnce,
     Optional<String> check,
+    boolean pause,
     Eviction eviction,
     boolean pending,
     Set<String> daemonSets,
@@ -37,13 +39,23 @@ public record UpgradeRequest(
 
   /// The same for another version.
   public UpgradeRequest to(WantedVersion other) {
+    return with(other, limit);
+  }
+
+  /// The same for all hosts.
+  UpgradeRequest unlimited() {
+    return with(to, Optional.empty());
+  }
+
+  private UpgradeRequest with(WantedVersion other, Optional<Set<String>> hosts) {
     return new UpgradeRequest(
         other,
         folder,
         companions,
-        limit,
+        hosts,
         atOnce,
         check,
+        pause,
         eviction,
         pending,
         daemonSets,

@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2010
 # Takes a snapshot from $url into $folder within $seconds, checks it, and keeps the newest $keep of ours.
-: "${folder?}" "${url?}" "${keep?}" "${seconds?}"
+# The first one of the $upgrade to a version has that in its name, and does not count among them.
+: "${folder?}" "${url?}" "${keep?}" "${upgrade?}" "${seconds?}"
 . ../../observe/host/room.sh
 . ../../observe/host/etcd-kind.sh
 set -eu
@@ -10,6 +11,7 @@ etcd_client
 export ETCDCTL_ENDPOINTS="$url"
 field() { echo "$1" | sed -n "s/.*\"$2\":\([0-9]*\).*/\1/p"; }
 ours() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*\.db$' | sort -r; }
+firsts() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*-before-[0-9.]*\.db$' | sort -r; }
 before=$("$etcdctl" endpoint status -w json)
 was=$(field "$before" revision)
 bytes=$(field "$before" dbSize)
@@ -76,8 +78,16 @@ if [ "${is:-0}" -lt "$was" ] && [ "$was" -gt 1 ]; then
   wrong="$wrong; found revision ${is:-0}, expected $was or later"
 fi
 if [ -n "$wrong" ]; then echo "wrong ${wrong#; }"; exit 1; fi
-path=$folder/etcd-${t##*/.etcd-}-rev${is:-0}.db
+# One that is weeks old may be of an attempt that was given up.
+first=
+if [ -n "$upgrade" ] && [ -z "$(find "$folder/" -name "etcd-*-before-$upgrade.db" -mtime -14)" ]; then
+  first=-before-$upgrade
+fi
+path=$folder/etcd-${t##*/.etcd-}-rev${is:-0}$first.db
 mv "$t" "$path"
 echo "path $path"
 sync "$path" "$folder" 2>/dev/null || sync
-ours | tail -n +"$((keep + 1))" | while read -r f; do rm -f "$folder/$f"; echo "gone $f"; done
+{
+  ours | tail -n +"$((keep + 1))"
+  [ -z "$first" ] || firsts | grep -vF -e "$first.db" | tail -n +3
+} | while read -r f; do rm -f "$folder/$f"; echo "gone $f"; done

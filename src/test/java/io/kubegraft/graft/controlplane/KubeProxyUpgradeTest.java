@@ -167,7 +167,36 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   }
 
   @Test
+  void theRolloutIsOverWhenEveryNodeHasANewPodThatIsReady() {
+    pod("a", NEW, RUNS, 0);
+    pod("b", NEW, ENDS, 3);
+
+    assertThatThrownBy(() -> upgrade(1).awaitAll((_, _, _) -> {}))
+        .hasMessageContaining("kube-proxy on b, c does not run as v1.36.3");
+
+    api.kubeProxy().setImage(IMAGE + NEW);
+    replacing(RUNS, false, "b", "c");
+    assertThat(upgrade(30).awaitAll((_, _, _) -> {})).isEmpty();
+  }
+
+  @Test
+  void aRolloutThatANodeWhichIsOffHoldsIsNamedAndNotWaitedFor() {
+    node("c", "Unknown");
+
+    assertThat(upgrade(1).awaitAll((_, _, _) -> {})).get().asString().contains("the pod on c");
+  }
+
+  @Test
+  void aRunThatContinuesWaitsForTheRolloutOfTheLastVersion() {
+    pod("b", "v1.34.1", RUNS, 0);
+
+    assertThatThrownBy(() -> upgrade(1).settle((_, _, _) -> {}))
+        .hasMessageContaining("kube-proxy on b has not been replaced by " + OLD);
+  }
+
+  @Test
   void noApiServerGetsFourMinorVersionsAheadOfAKubeProxy() {
+    set("OnDelete");
     pod("a", "v1.33.1", RUNS, 0);
     pod("b", "v1.32.9", RUNS, 0);
 

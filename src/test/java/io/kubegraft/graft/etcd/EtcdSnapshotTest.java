@@ -12,7 +12,9 @@ import io.kubegraft.problem.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +102,40 @@ class EtcdSnapshotTest {
         .extracting(file -> file.getFileName().toString())
         .hasSize(3)
         .contains("etcd-20220101T000000Z-rev8.db", "etcd-before-upgrade.db");
+  }
+
+  @Test
+  void theFirstOneOfAnUpgradeOutlivesAllThatFollow() throws Exception {
+    RealEtcdHosts.carryOut(snapshot(1, Optional.of("1.37")));
+    Path first = files().getFirst();
+
+    for (Optional<String> upgrade : List.of(Optional.of("1.37"), Optional.<String>empty())) {
+      hosts.etcdctl(1, "put a b");
+      RealEtcdHosts.carryOut(snapshot(1, upgrade));
+    }
+
+    assertThat(first.toString()).endsWith("-before-1.37.db");
+    assertThat(files()).hasSize(2).contains(first);
+  }
+
+  @Test
+  void anUpgradeThatWasGivenUpWeeksAgoGetsAnotherFirstOneAndThoseOfTwoOthersStay()
+      throws Exception {
+    Path own = Files.createDirectories(host.path(FOLDER));
+    for (String name :
+        List.of(
+            "etcd-20200101T000000Z-rev1-before-1.37.db",
+            "etcd-20210101T000000Z-rev2-before-1.35.db",
+            "etcd-20220101T000000Z-rev3-before-1.36.db",
+            "etcd-20230101T000000Z-rev4-before-1.36.4.db")) {
+      Files.setLastModifiedTime(Files.writeString(own.resolve(name), name), FileTime.fromMillis(0));
+    }
+
+    RealEtcdHosts.carryOut(snapshot(5, Optional.of("1.37")));
+
+    assertThat(files())
+        .extracting(file -> file.getFileName().toString().replaceAll(".*-before-", ""))
+        .containsExactlyInAnyOrder("1.37.db", "1.36.db", "1.36.4.db", "1.37.db");
   }
 
   /// Its member would wait for everything else that is in memory on its way to the same disk.
@@ -324,8 +360,12 @@ class EtcdSnapshotTest {
   }
 
   private Work snapshot(int keep) {
+    return snapshot(keep, Optional.empty());
+  }
+
+  private Work snapshot(int keep, Optional<String> upgrade) {
     return new EtcdSnapshot(
-        host, new EtcdAction.Snapshot("etcd1", hosts.clientUrl(1), FOLDER, keep));
+        host, new EtcdAction.Snapshot("etcd1", hosts.clientUrl(1), FOLDER, keep, upgrade));
   }
 
   private List<Path> files() throws IOException {

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -281,7 +282,8 @@ class LostQuorumTest {
     RealEtcdHosts.carryOut(
         new EtcdSnapshot(
             hosts.host(1),
-            new EtcdAction.Snapshot("etcd1", hosts.clientUrl(1), "/var/backups/kubegraft", 5)));
+            new EtcdAction.Snapshot(
+                "etcd1", hosts.clientUrl(1), "/var/backups/kubegraft", 5, Optional.empty())));
     hosts.etcdctl(1, "put /registry/pods/late lost");
     for (int number = 1; number <= 3; number++) {
       kill(number);

@@ -338,7 +338,8 @@ class ProofTextTest {
   @Test
   void theSnapshotThatIsNamedLiesOnAHostThatStays() {
     RunLog log = new RunLog();
-    EtcdAction snapshot = new EtcdAction.Snapshot("etcd", "url", "/var/backups/kubegraft", 5);
+    EtcdAction snapshot =
+        new EtcdAction.Snapshot("etcd", "url", "/var/backups/kubegraft", 5, Optional.empty());
     for (Step step :
         List.of(
             Samples.step("old", snapshot, ""),
@@ -369,7 +370,11 @@ class ProofTextTest {
             Samples.step(
                 "k8s-node1",
                 new EtcdAction.Snapshot(
-                    "etcd1", "https://10.200.70.11:2379", "/var/backups/kubegraft", 5),
+                    "etcd1",
+                    "https://10.200.70.11:2379",
+                    "/var/backups/kubegraft",
+                    5,
+                    Optional.empty()),
                 "a test wants it"),
             true,
             "/var/backups/kubegraft/etcd-20260301-100500.db (4.3 MB)",
