@@ -1,6 +1,7 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.inventory.InventoryException;
 import io.kubegraft.operation.check.Check;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -11,6 +12,7 @@ import io.kubegraft.view.CheckText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -74,7 +76,8 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
           "--fix changes hosts: name them", Next.kubegraft("check --fix HOST"));
     }
     Inventory inventory = inventoryOptions.read(hosts);
-    List<String> names = inventoryOptions.select(inventory, hosts);
+    List<String> names =
+        hosts.isEmpty() ? all(inventory) : inventoryOptions.select(inventory, hosts);
     Map<String, CheckText.HostCheck> results = Check.hosts(inventory, ssh, names, fix);
     output.print(format ->
         switch (format) {
@@ -84,6 +87,18 @@ final class CheckCommand implements Callable<Integer>, InventoryCommand {
           case JSON -> CheckText.json(results, operator());
         });
     return exitCode(results);
+  }
+
+  /// But for those without a role that can't be logged in to, such as `localhost`.
+  private List<String> all(Inventory inventory) {
+    Map<String, InventoryException> skipped = new LinkedHashMap<>(ssh.unusable(inventory));
+    skipped.keySet().removeIf(host -> !inventory.roles(host).isEmpty());
+    if (skipped.size() == inventory.hosts().size()) {
+      return inventory.hosts();
+    }
+    skipped.forEach(
+        (host, why) -> System.err.println("Note: " + host + " is not checked: " + why.problem()));
+    return inventory.hosts().stream().filter(host -> !skipped.containsKey(host)).toList();
   }
 
   private static int exitCode(Map<String, CheckText.HostCheck> results) {

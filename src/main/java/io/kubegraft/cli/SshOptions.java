@@ -177,6 +177,20 @@ final class SshOptions implements HostLogins {
                     : HostKeyChecking.STRICT));
   }
 
+  @Override
+  public Map<String, InventoryException> unusable(Inventory inventory) {
+    Logins logins = logins(inventory, Optional.empty(), Optional.empty());
+    Map<String, InventoryException> unusable = new LinkedHashMap<>();
+    for (String name : inventory.hosts()) {
+      try {
+        logins.to(name);
+      } catch (InventoryException e) {
+        unusable.put(name, e);
+      }
+    }
+    return unusable;
+  }
+
   private Logins logins(
       Inventory inventory, Optional<Secret> password, Optional<Secret> sudoPassword) {
     return new Logins(

@@ -1,5 +1,7 @@
 package io.kubegraft.inventory;
 
+import static io.kubegraft.inventory.InventoryException.unlessThrown;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// Makes a [ClusterSpec] of an inventory that has Kubespray's groups.
@@ -143,8 +144,8 @@ final class ClusterSpecReader {
         text(name, "etcd_member_name"),
         Optional.ofNullable(places.get(name)),
         roles.contains(Role.ETCD)
-            ? readable(() -> text(name, "etcd_access_address"))
-                .or(() -> readable(() -> text(name, "etcd_address")))
+            ? unlessThrown(() -> text(name, "etcd_access_address"))
+                .or(() -> unlessThrown(() -> text(name, "etcd_address")))
             : Optional.empty(),
         settings.getOrDefault(name, Map.of()),
         new HostSetupReader(inventory, name).read(),
@@ -157,13 +158,13 @@ final class ClusterSpecReader {
   private HostSpec bystander(String name) {
     return new HostSpec(
         name,
-        readable(() -> text(name, "kube_override_hostname")).orElse(name),
+        unlessThrown(() -> text(name, "kube_override_hostname")).orElse(name),
         Set.of(),
-        readable(() -> address(name, "ip")),
-        readable(() -> address(name, "ip6")),
-        readable(() -> address(name, "access_ip")),
-        readable(() -> Optional.of(connectAddress(name))).orElse(name),
-        readable(() -> inventory.jump(name)),
+        unlessThrown(() -> address(name, "ip")),
+        unlessThrown(() -> address(name, "ip6")),
+        unlessThrown(() -> address(name, "access_ip")),
+        unlessThrown(() -> Optional.of(connectAddress(name))).orElse(name),
+        unlessThrown(() -> inventory.jump(name)),
         Map.of(),
         List.of(),
         Optional.empty(),
@@ -176,14 +177,6 @@ final class ClusterSpecReader {
         inventory.groupsOf(name).contains(KubesprayGroups.ROUTE_REFLECTOR)
             ? Optional.of("Kubespray's cluster.yml sets up route reflectors (calico_rr)")
             : roleAdvice.or(() -> KubesprayGroups.mistyped(inventory.groupsOf(name))));
-  }
-
-  private static Optional<String> readable(Supplier<Optional<String>> value) {
-    try {
-      return value.get();
-    } catch (InventoryException e) {
-      return Optional.empty();
-    }
   }
 
   private String connectAddress(String host) {

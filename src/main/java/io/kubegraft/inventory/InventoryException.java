@@ -5,6 +5,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The inventory can't be used as it is. The message names the place and what is wrong there:
 ///
@@ -57,6 +58,15 @@ public final class InventoryException extends RuntimeException {
   static InventoryException of(String problem, String mend) {
     String safe = SecretText.maskProse(problem);
     return new InventoryException(safe, safe, mend);
+  }
+
+  /// For what is said of a host that may be no business of the cluster.
+  static <T> Optional<T> unlessThrown(Supplier<Optional<T>> value) {
+    try {
+      return value.get();
+    } catch (InventoryException _) {
+      return Optional.empty();
+    }
   }
 
   private static String shown(String line) {

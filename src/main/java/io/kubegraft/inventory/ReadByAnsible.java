@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// An inventory of which the operator's own Ansible is asked what nobody else can tell: all of it
@@ -52,28 +54,50 @@ final class ReadByAnsible {
   }
 
   Inventory completed(Supplier<Inventory> here) {
-    Inventory inventory;
+    Inventory read;
     try {
-      inventory = here.get();
-      for (String host : hosts(inventory)) {
-        inventory.merged(host);
-      }
-      inventory = withPlugins(inventory);
+      read = here.get();
     } catch (InventoryException e) {
-      if (!e.isOnlyForAnsible()) {
-        throw e;
-      }
-      inventory = whole(e);
+      Inventory whole = whole(e);
+      return forHosts(whole, hosts -> values(whole, hosts.apply(whole)));
     }
-    return values(inventory);
+    return forHosts(read, hosts -> completed(read, hosts));
   }
 
-  /// Hosts with a role, or all where none has one.
-  private static List<String> hosts(Inventory inventory) {
+  private Inventory completed(Inventory read, Function<Inventory, List<String>> hosts) {
+    Inventory inventory;
+    try {
+      hosts.apply(read).forEach(read::merged);
+      inventory = withPlugins(read);
+    } catch (InventoryException e) {
+      inventory = whole(e);
+    }
+    return values(inventory, hosts.apply(inventory));
+  }
+
+  /// Where only the cluster can tell who has a role, all hosts are tried. If that fails, those that
+  /// seem to belong to it are enough: what is wrong with another is said once it has a role.
+  private static Inventory forHosts(
+      Inventory inventory, Function<Function<Inventory, List<String>>, Inventory> completing) {
+    if (!LiveRoles.areNeeded(inventory)) {
+      return completing.apply(of -> hosts(of, (full, host) -> !full.roles(host).isEmpty()));
+    }
+    try {
+      return completing.apply(Inventory::hosts);
+    } catch (InventoryException e) {
+      if (hosts(inventory, LiveRoles::seemsOfTheCluster).size() == inventory.hosts().size()) {
+        throw e;
+      }
+      return completing.apply(of -> hosts(of, LiveRoles::seemsOfTheCluster));
+    }
+  }
+
+  /// The wanted ones and the way to them, or all where none is wanted.
+  private static List<String> hosts(Inventory inventory, BiPredicate<Inventory, String> wanted) {
     Inventory full = inventory.withKubesprayGroups();
     Set<String> used = new LinkedHashSet<>();
     for (String host : full.hosts()) {
-      if (!full.roles(host).isEmpty()) {
+      if (wanted.test(full, host)) {
         used.add(host);
       }
     }
@@ -152,6 +176,9 @@ final class ReadByAnsible {
   }
 
   private Inventory whole(InventoryException why) {
+    if (!why.isOnlyForAnsible()) {
+      throw why;
+    }
     TopologyBuilder builder = new TopologyBuilder();
     requireReadable(why);
     Tree answer = ansible.inventory(sources, why);
@@ -192,11 +219,11 @@ final class ReadByAnsible {
         ansible.config());
   }
 
-  private Inventory values(Inventory inventory) {
+  private Inventory values(Inventory inventory, List<String> needed) {
     Inventory full = inventory.withKubesprayGroups();
     Map<String, InventoryException> names = new LinkedHashMap<>();
     List<String> hosts = new ArrayList<>();
-    for (String host : hosts(inventory)) {
+    for (String host : needed) {
       int before = hosts.size();
       Map<String, Located> vars = full.merged(host);
       for (String name : NEEDED) {

@@ -181,6 +181,14 @@ public final class LiveCluster implements AutoCloseable {
         Map.copyOf(silent));
   }
 
+  /// The same, without a word of hosts that were tried in vain and are no control planes.
+  public LiveCluster among(List<String> controlPlanes) {
+    Map<String, String> kept = new LinkedHashMap<>(silent);
+    kept.keySet().retainAll(controlPlanes);
+    return new LiveCluster(
+        coordinator, kubeconfig, tunnel, api, etcd, etcdTls, gateways, opened, Map.copyOf(kept));
+  }
+
   /// etcd as asked from a host that runs it and is no control plane, with what lies there.
   static EtcdApi etcdOf(Host host, Timeouts timeouts) {
     Map<String, String> parts = parts(host.must(ETCD_CREDENTIALS, LIMIT));

@@ -5,20 +5,21 @@ import io.kubegraft.diagram.Diagram;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.inventory.InventoryException;
 import io.kubegraft.inventory.LiveRoles;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.plan.role.ControlPlaneTaints;
-import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.Settling;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -63,82 +64,85 @@ public final class Session implements AutoCloseable {
       Set<String> leaving,
       Runnable ready,
       boolean patient) {
-    boolean live = LiveRoles.areNeeded(inventory);
-    Optional<ClusterSpec> said = live ? Optional.empty() : Optional.of(ClusterSpec.of(inventory));
+    Optional<ClusterSpec> said =
+        LiveRoles.areNeeded(inventory) && !inventory.hosts().isEmpty()
+            ? Optional.empty()
+            : Optional.of(ClusterSpec.of(inventory));
     int forks = ssh.forks();
+    Map<String, InventoryException> unusable =
+        said.isPresent() ? Map.of() : ssh.unusable(inventory);
+    List<String> planes =
+        said.map(spec -> names(spec, Role.CONTROL_PLANE))
+            .orElseGet(() -> LiveRoles.likely(inventory));
+    if (unusable.keySet().containsAll(planes)) {
+      requireLogins(planes, unusable);
+    }
     SshFleet fleet =
         ssh.fleet(
             inventory,
-            said.map(spec ->
-                    spec.hosts().stream()
-                        .filter(host -> !host.roles().isEmpty())
-                        .map(HostSpec::name)
-                        .toList())
-                .orElseGet(inventory::hosts));
+            said.map(Session::withRole)
+                .orElseGet(() ->
+                    inventory.hosts().stream().filter(it -> !unusable.containsKey(it)).toList()));
     inventory.sidesteps().forEach(note -> System.err.println("Note: " + note));
     ready.run();
     // SSH and the API client take most of a cold start; they get ready side by side.
     fleet.warmUp();
     KubeApi.warmUp();
     try {
-      Supplier<LiveCluster> connect =
-          () ->
-              LiveCluster.connect(
-                  fleet,
-                  timeouts,
-                  said.map(spec -> names(spec, Role.CONTROL_PLANE))
-                      .orElseGet(() -> LiveRoles.likely(inventory)),
-                  said.map(spec -> names(spec, Role.ETCD)).orElse(List.of()),
-                  said.orElseGet(() -> unseen(inventory)).hosts().stream()
-                      .filter(host ->
-                          leaving.contains(host.name()) || leaving.contains(host.nodeName()))
-                      .map(HostSpec::name)
-                      .collect(Collectors.toSet()));
       Settling settling = new Settling(note -> System.err.println("Note: " + note));
-      LiveCluster cluster = patient ? settling.look(connect) : connect.get();
-      return new Session(
-          said.orElseGet(() -> ofLive(inventory, cluster)), fleet, cluster, forks, settling);
+      List<String> members = said.map(spec -> names(spec, Role.ETCD)).orElse(List.of());
+      BiFunction<List<String>, Set<String>, LiveCluster> connect =
+          (among, last) -> {
+            Supplier<LiveCluster> search =
+                () -> LiveCluster.connect(fleet, timeouts, among, members, last);
+            return patient ? settling.look(search) : search.get();
+          };
+      LiveCluster cluster =
+          connect.apply(planes, said.map(spec -> hostsOf(leaving, spec)).orElse(leaving));
+      LiveSpec live = new LiveSpec(inventory, cluster, fleet, forks);
+      ClusterSpec spec = said.map(live::ofKubesprays).orElseGet(live::ofOwnGroups);
+      requireLogins(withRole(spec), unusable);
+      // Only now it is known who the control planes are, and which of them are to leave.
+      List<String> real = names(spec, Role.CONTROL_PLANE);
+      Set<String> last = hostsOf(leaving, spec);
+      String coordinator = cluster.coordinator().name();
+      if (!said.equals(Optional.of(spec))
+          && (last.contains(coordinator) || !real.contains(coordinator))) {
+        cluster.close();
+        cluster = connect.apply(real, last);
+      }
+      return new Session(spec, fleet, cluster.among(real), forks, settling);
     } catch (OutageException e) {
       fleet.close();
-      throw new DownException(said.orElseGet(() -> unseen(inventory)), e.outage());
+      throw new DownException(said.orElseGet(() -> LiveRoles.unseen(inventory)), e.outage());
     } catch (RuntimeException e) {
       fleet.close();
       throw e;
     }
   }
 
-  /// Where the inventory's groups have names of their own.
-  private static ClusterSpec ofLive(Inventory inventory, LiveCluster cluster) {
-    // Where kubeadm runs etcd, it comes with the control plane.
-    Set<String> members =
-        cluster.api().settings().etcdEndpoints().isEmpty()
-            ? Set.of()
-            : cluster.etcd().state().members().stream()
-                .flatMap(member -> member.peerUrls().stream())
-                .map(HostPort::hostOfUrl)
-                .collect(Collectors.toSet());
-    LiveRoles.Told told =
-        LiveRoles.of(
-            inventory,
-            cluster.api().nodes().all().stream()
-                .map(node ->
-                    new LiveRoles.Live(
-                        node.name(),
-                        node.addresses(),
-                        node.controlPlane(),
-                        !ControlPlaneTaints.carriesAny(node),
-                        node.addresses().stream().anyMatch(members::contains)))
-                .toList());
-    if (!told.meanings().isEmpty()) {
-      System.err.println(
-          "Note: groups mean what their hosts are in the cluster; "
-              + String.join(", ", told.meanings()));
+  private static void requireLogins(List<String> hosts, Map<String, InventoryException> unusable) {
+    for (String host : hosts) {
+      InventoryException why = unusable.get(host);
+      if (why != null) {
+        throw why;
+      }
     }
-    return told.spec();
   }
 
-  private static ClusterSpec unseen(Inventory inventory) {
-    return ClusterSpec.of(LiveRoles.unseen(inventory));
+  /// @param names of hosts, or of their nodes
+  private static Set<String> hostsOf(Set<String> names, ClusterSpec spec) {
+    return spec.hosts().stream()
+        .filter(host -> names.contains(host.name()) || names.contains(host.nodeName()))
+        .map(HostSpec::name)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<String> withRole(ClusterSpec spec) {
+    return spec.hosts().stream()
+        .filter(host -> !host.roles().isEmpty())
+        .map(HostSpec::name)
+        .toList();
   }
 
   private static List<String> names(ClusterSpec spec, Role role) {

@@ -72,9 +72,30 @@ class RefusedInputTest {
     assertThat(door.knocks()).isPositive();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"plan", "status", "check"})
+  void aBystanderThatCannotBeLoggedInToStopsNothing(String command) throws IOException {
+    put(
+        "hosts.ini",
+        """
+        [desk]
+        localhost ansible_connection=local
+        [windows]
+        dc1 ansible_connection=winrm ansible_become_method=runas
+        [masters]
+        Master_1
+        """);
+
+    Cli ran = run(command, "-T", "1");
+
+    assertThat(ran.exit()).as(ran.err()).isIn(ExitCode.REFUSED, ExitCode.FAILED);
+    assertThat(door.knocks()).isPositive();
+  }
+
   static Stream<Arguments> inventories() {
     return Stream.of(
         Arguments.of("group_vars/k8s_cluster.yml", "a: 1\na: 2\n", "k8s_cluster.yml:2"),
+        Arguments.of("hosts.ini", "[masters]\nm ansible_connection=local\n", "of m is local"),
         // What is put where, and what must be said.
         Arguments.of("hosts.ini", "[kube_node\nk8s-node4\n", "hosts.ini:1: Is a ] missing?"),
         Arguments.of("hosts.ini", HOSTS + "[a:children]\nb\n[b:children]\na\n", "hosts.ini:18"),

@@ -1,11 +1,13 @@
 package io.kubegraft.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.inventory.LiveRoles.Live;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,10 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Inventories in the shapes that people have, for a cluster of one control plane and one worker.
 class LiveRolesTest {
-  private static final List<Live> NODES =
-      List.of(
-          new Live("node-a", Set.of("10.0.0.1"), true, false, false),
-          new Live("node-b", Set.of("10.0.0.2"), false, true, false));
+  private final List<LiveNode> nodes =
+      new ArrayList<>(
+          List.of(plane("node-a", "10.0.0.1"), worker("node-b", "10.0.0.2", "fd00::2")));
+
+  /// What hosts say when they are asked which node they are.
+  private final Map<String, String> answers = new HashMap<>();
+
+  private final List<String> asked = new ArrayList<>();
 
   @TempDir Path folder;
 
@@ -35,6 +41,12 @@ class LiveRolesTest {
         "[kube-master]\n%1$s\n[kube-worker]\n%2$s\n",
         "[a]\n%1$s\n[b]\n%2$s\n[k8s_nodes:children]\na\nb\n",
         "[kube_control_plane]\n%1$s\n[kube_worker]\n%2$s\n",
+        "[kube_master]\n%1$s\n[kube_nodes]\n%2$s\n",
+        "[kube_control_plane]\n%1$s\n[kube_nodes]\n%2$s\n",
+        "[kube_control_planes]\n%1$s\n[kubenode]\n%2$s\n",
+        "[prod_masters]\n%1$s\n[prod_workers]\n%2$s\n[new]\nc2\nw2\n",
+        "[a]\n%1$s\n[b]\n%2$s\n[k8s_cluster:children]\na\nb\n",
+        "[masters]\n%1$s\n[workers]\n%2$s\n[rack1]\nc\nw2\n[rack2]\nw\nc2\n",
         "[first_master]\nc\n[masters]\n%1$s\n[worker_nodes]\n%2$s\n",
         "[k8s]\n%1$s\n%2$s\n[master_node]\nc\nc2\n[worker_node]\nw\nw2\n",
         "[kubemaster]\n%1$s\n[kubeworker]\n%2$s\n[kubernetes:children]\nkubemaster\nkubeworker\n"
@@ -76,7 +88,7 @@ class LiveRolesTest {
 
   @Test
   void aNewHostOfTwoMindsGetsNoRole() throws IOException {
-    assertThat(roles("[m]\nnode-a\nx\n[w]\nnode-b\nx\n")).containsEntry("x", Set.of());
+    assertThat(roles("[masters]\nnode-a\nx\n[workers]\nnode-b\nx\n")).containsEntry("x", Set.of());
   }
 
   @Test
@@ -87,7 +99,7 @@ class LiveRolesTest {
   }
 
   @Test
-  void kubespraysInventoriesAndThoseThatMeanToBeOneKeepTheirMeaning() throws IOException {
+  void anInventoryWithKubespraysGroupOfWorkersKeepsItsMeaning() throws IOException {
     for (String own :
         List.of(
             "[kube_control_plane]\na\n[kube_node]\nb\n",
@@ -101,14 +113,19 @@ class LiveRolesTest {
   void theClusterIsLookedForWhereControlPlanesSeemToBe() throws IOException {
     assertThat(LiveRoles.likely(inventory("[workers]\na\nb\n[masters]\nc\n"))).containsExactly("c");
     assertThat(LiveRoles.likely(inventory("[x]\na\nb\n"))).containsExactly("a", "b");
+    assertThat(LiveRoles.likely(inventory("[x]\na\n[control]\nlocalhost ansible_connection=local")))
+        .contains("a");
+    assertThat(LiveRoles.likely(inventory("[k8s]\na\n[db_master]\nd\n[mail]\nm\n")))
+        .containsExactly("a", "d");
   }
 
   @Test
   void whileNobodyAnswersWhoSeemsToBeAControlPlaneIsOne() throws IOException {
-    ClusterSpec spec =
-        ClusterSpec.of(LiveRoles.unseen(inventory("[workers]\na\nb\n[masters]\nc\n")));
+    ClusterSpec spec = LiveRoles.unseen(inventory("[workers]\na\nb\n[masters]\nMaster_1\n"));
 
-    assertThat(spec.with(Role.CONTROL_PLANE)).extracting(HostSpec::name).containsExactly("c");
+    assertThat(spec.with(Role.CONTROL_PLANE))
+        .extracting(HostSpec::name)
+        .containsExactly("Master_1");
   }
 
   @Test
@@ -120,6 +137,172 @@ class LiveRolesTest {
     assertThat(roles(mixed + " kubernetes_role=node")).containsEntry("new", Set.of(Role.WORKER));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[masters]\nnode-a\n[workers]\nnode-b\n[haproxy]\nnode-a\nx",
+        "[masters]\nnode-a\n[workers]\nnode-b\n[rack2]\nnode-b\nx",
+        "[masters]\nnode-a\n[workers]\nnode-b\n[db_master]\nnode-a\nx",
+        "[masters]\nnode-a\n[workers]\nnode-b\n[node_exporter]\nnode-b\nx",
+        "[masters]\nnode-a\n[workers]\nnode-b\n[jenkins_workers]\nnode-b\nx",
+        "[masters]\nnode-a\n[rack2]\nnode-b\nx\n[databases]\nx",
+        "[blue]\nnode-a\n[green]\nnode-b\n[rack2]\nnode-b\nx",
+        "[k8s]\nnode-a\nnode-b\n[haproxy]\nnode-a\nx",
+        "[haproxy]\nnode-a\nx\n[workers]\nnode-b",
+        "node-a\n[rack2]\nnode-b\nx",
+        "[k8s]\nnode-a\nx",
+        "[workers]\nnode-a\nx",
+        "[masters]\nnode-a\n[workers]\nx\n[k8s:children]\nmasters\nworkers"
+      })
+  void aGroupThatOnlyHappensToHoldANodeGivesNoRole(String ini) throws IOException {
+    assertThat(roles(ini)).containsEntry("x", Set.of());
+  }
+
+  @Test
+  void aGroupWithSomeOfTheWorkersCountsOnlyIfItIsNamedForWorkers() throws IOException {
+    nodes.add(worker("node-c", "10.0.0.3"));
+    String ini = "[masters]\nnode-a\n[%s]\nnode-b\nx\n[%s]\nnode-c\n";
+
+    assertThat(roles(ini.formatted("rack1", "rack2"))).containsEntry("x", Set.of());
+    assertThat(roles(ini.formatted("workers1", "workers2")))
+        .containsEntry("x", Set.of(Role.WORKER));
+  }
+
+  @Test
+  void theGroupEtcdMakesNoControlPlaneAndAWorkerBringsNoMember() throws IOException {
+    nodes.set(0, new LiveNode("node-a", List.of(), true, false, true, false));
+    nodes.set(1, new LiveNode("node-b", List.of(), false, true, true, false));
+
+    assertThat(roles("[masters]\nnode-a\nc\n[etcd]\nnode-a\ne\n[workers]\nnode-b\nw"))
+        .containsEntry("e", Set.of(Role.ETCD))
+        .containsEntry("c", Set.of(Role.CONTROL_PLANE))
+        .containsEntry("w", Set.of(Role.WORKER));
+    assertThat(roles("[masters]\nnode-a\nc"))
+        .containsEntry("c", Set.of(Role.CONTROL_PLANE, Role.ETCD));
+  }
+
+  /// kubeadm labels it some time after it has registered.
+  @Test
+  void aControlPlaneThatIsHalfJoinedIsNoWorker() throws IOException {
+    nodes.add(new LiveNode("half", List.of(), false, true, false, true));
+
+    assertThat(roles("[masters]\nnode-a\nhalf\nnext\n[workers]\nnode-b"))
+        .containsEntry("half", Set.of(Role.CONTROL_PLANE))
+        .containsEntry("next", Set.of(Role.CONTROL_PLANE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "node-b.example.org",
+        "NODE-B",
+        "Node-B.Example.Org",
+        "Worker_1 ansible_host=node-b.example.org",
+        "w ansible_ssh_host=10.0.0.2",
+        "w ansible_host=203.0.113.9 access_ip=10.0.0.2",
+        "w ansible_host=FD00:0:0::0002",
+        "w ip6=fd00::2",
+        "10.0.0.2:2222"
+      })
+  void aHostIsTiedToItsNodeWithoutALoginHoweverItIsCalled(String line) throws IOException {
+    assertThat(spec("[masters]\nnode-a\n[misc]\n" + line).with(Role.WORKER))
+        .extracting(HostSpec::nodeName)
+        .containsExactly("node-b");
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void aShortNameFindsItsNodeAndAnotherDomainDoesNot() throws IOException {
+    nodes.add(worker("w3.one.example"));
+    nodes.add(worker("w4.one.example"));
+
+    assertThat(spec("[masters]\nnode-a\n[workers]\nw3\nw4.two.example").nodeNames())
+        .containsEntry("w3", "w3.one.example")
+        .containsEntry("w4.two.example", "w4.two.example");
+  }
+
+  @Test
+  void whatFitsTwoHostsIsLeftToTheirOwnWord() throws IOException {
+    answers.put("node-b.prod.example", "node-b");
+
+    assertThat(roles("[masters]\nnode-a\n[x]\nnode-b.test.example\n[y]\nnode-b.prod.example"))
+        .containsEntry("node-b.test.example", Set.of())
+        .containsEntry("node-b.prod.example", Set.of(Role.WORKER));
+  }
+
+  @Test
+  void aNameDoesNotTieAHostThatIsReachedAtAnotherNode() throws IOException {
+    nodes.add(worker("node-c", "10.0.0.3"));
+
+    assertThat(
+            spec("[masters]\nnode-a\n[workers]\nnode-b ansible_host=10.0.0.3\nnode-c ansible_host=10.0.0.2")
+                .nodeNames())
+        .containsEntry("node-b", "node-c")
+        .containsEntry("node-c", "node-b");
+  }
+
+  @Test
+  void aMachineThatIsListedTwiceIsOneNode() throws IOException {
+    answers.putAll(Map.of("lb", "node-a", "cp", "node-a"));
+
+    assertThat(
+            roles(
+                "[haproxy]\nlb ansible_host=10.0.0.1\n[masters]\ncp ansible_host=10.0.0.1\n[workers]\nnode-b"))
+        .containsEntry("cp", Set.of(Role.CONTROL_PLANE))
+        .containsEntry("lb", Set.of());
+  }
+
+  @Test
+  void hostsBehindForwardedPortsAreAskedAndBystandersAreNot() throws IOException {
+    answers.putAll(Map.of("one", "node-a", "two", "node-b"));
+
+    ClusterSpec spec =
+        spec(
+            """
+            [masters]
+            one ansible_host=127.0.0.1 ansible_port=2201
+            [workers]
+            two ansible_host=127.0.0.1 ansible_port=2202
+            three ansible_host=127.0.0.1 ansible_port=2203
+            [databases]
+            db
+            """);
+
+    assertThat(spec.with(Role.WORKER))
+        .extracting(HostSpec::nodeName)
+        .containsExactly("node-b", "three");
+    assertThat(asked).containsExactly("one", "two", "three");
+  }
+
+  @Test
+  void aHostIsNoControlPlaneByItsOwnWordAlone() throws IOException {
+    nodes.add(plane("node-c", "10.0.0.3"));
+    answers.put("w", "node-c");
+
+    assertThat(roles("[masters]\nnode-a\n[workers]\nnode-b\nw"))
+        .containsEntry("w", Set.of(Role.WORKER));
+  }
+
+  @Test
+  void whereNoHostIsRecognisedThatIsTheError() {
+    assertThatThrownBy(() -> spec("[masters]\none\n"))
+        .hasMessageContaining("No host was recognised as a control plane")
+        .hasMessageContaining("node-a");
+  }
+
+  @Test
+  void withKubespraysGroupsOnlyItsOwnWordTiesAHostOfAnotherName() throws IOException {
+    answers.put("node-a.example.org", "node-a");
+    Inventory inventory =
+        inventory(
+            "[kube_control_plane]\nnode-a.example.org\n[kube_node]\nnew ip=10.0.0.2\n[db]\nd");
+
+    assertThat(ClusterSpec.of(NodeTies.withNodeNames(inventory, nodes, this::ask)).nodeNames())
+        .containsEntry("node-a.example.org", "node-a")
+        .containsEntry("new", "new");
+    assertThat(asked).doesNotContain("d");
+  }
+
   private Map<String, Set<Role>> roles(String ini) throws IOException {
     return spec(ini).hosts().stream().collect(Collectors.toMap(HostSpec::name, HostSpec::roles));
   }
@@ -127,7 +310,20 @@ class LiveRolesTest {
   private ClusterSpec spec(String ini) throws IOException {
     Inventory inventory = inventory(ini);
     assertThat(LiveRoles.areNeeded(inventory)).isTrue();
-    return LiveRoles.of(inventory, NODES).spec();
+    return LiveRoles.of(inventory, nodes, this::ask).spec();
+  }
+
+  private Map<String, String> ask(List<String> hosts) {
+    asked.addAll(hosts);
+    return answers;
+  }
+
+  private static LiveNode plane(String name, String... addresses) {
+    return new LiveNode(name, List.of(addresses), true, false, false, false);
+  }
+
+  private static LiveNode worker(String name, String... addresses) {
+    return new LiveNode(name, List.of(addresses), false, true, false, false);
   }
 
   private Inventory inventory(String ini) throws IOException {

@@ -230,6 +230,19 @@ final class ReadByAnsibleTest {
   }
 
   @Test
+  void withGroupsOfOnesOwnABystandersVaultStopsNothingAndAWorkersValueIsResolved()
+      throws IOException {
+    encrypt(put("group_vars/databases.yml", "secret: x\n"));
+    put("host_vars/w1.yml", "ansible_user: \"{{ 'ADMIN' | lower }}\"\n");
+
+    for (String planes : List.of("masters", "kube_control_plane")) {
+      Path source = put("hosts", "[" + planes + "]\nm1\n[workers]\nw1\n[databases]\ndb1\n");
+
+      assertThat(read(source).string("w1", "ansible_user")).hasValue("admin");
+    }
+  }
+
+  @Test
   void aFileOfExtraVariablesMayBeAVault() throws IOException {
     Path source = put("hosts.ini", GROUPS);
     Path extra = put("extra.yml", "ansible_user: ops\nansible_become_password: hunter2\n");

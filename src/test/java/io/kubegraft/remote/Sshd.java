@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 
 /// A real OpenSSH server on a loopback port, with its own configuration and host keys, and the home
 /// folder of somebody who may log in. Ends with {@link #close}, all its connections with it.
-final class Sshd implements AutoCloseable {
+public final class Sshd implements AutoCloseable {
   static final Path BINARY = Path.of("/usr/sbin/sshd");
   static final String ADDRESS = "127.0.0.1";
 
@@ -42,7 +42,7 @@ final class Sshd implements AutoCloseable {
 
   /// Starts a server; its host key is in the known_hosts of {@link #home}, and so is the key that
   /// opens it.
-  static Sshd start(Path folder, String... options) {
+  public static Sshd start(Path folder, String... options) {
     Assumptions.assumeTrue(
         Files.isExecutable(BINARY), "no " + BINARY + " (apt-get install openssh-server)");
     try {
@@ -181,11 +181,11 @@ final class Sshd implements AutoCloseable {
     kill();
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
-  Path home() {
+  public Path home() {
     return folder.resolve("home");
   }
 
@@ -193,11 +193,11 @@ final class Sshd implements AutoCloseable {
     return folder;
   }
 
-  Path knownHosts() {
+  public Path knownHosts() {
     return home().resolve(".ssh/known_hosts");
   }
 
-  String log() {
+  public String log() {
     try {
       return Files.readString(folder.resolve("log"));
     } catch (IOException e) {

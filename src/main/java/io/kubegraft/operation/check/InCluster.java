@@ -1,6 +1,7 @@
 package io.kubegraft.operation.check;
 
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.inventory.LiveRoles;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.host.ExistingRole;
@@ -34,7 +35,7 @@ public record InCluster(Optional<String> ca, Set<String> members) {
   public static InCluster of(
       Inventory inventory, Fleet fleet, int forks, Map<String, ExistingRole> known) {
     Inventory grouped = inventory.withKubesprayGroups();
-    List<String> planes = grouped.hostsOf("kube_control_plane");
+    List<String> planes = LiveRoles.declared(grouped);
     Map<String, String> fingerprints = new HashMap<>();
     known.forEach((name, belonging) ->
         belonging.ca().ifPresent(fingerprint -> fingerprints.put(name, fingerprint)));
