@@ -1,7 +1,6 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
@@ -15,7 +14,7 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
 
   private static <F> Planned of(Operation<F> operation, Session session, F found) {
     Plan plan =
-        SoleManifests.admitted(
+        ManifestSurvey.admitted(
             operation.plan(session.spec(), found), session.fleet(), session.forks());
     LiveCluster cluster = session.cluster();
     return new Planned(

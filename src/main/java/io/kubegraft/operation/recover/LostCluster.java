@@ -3,7 +3,6 @@ package io.kubegraft.operation.recover;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.cluster.Outage;
-import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
@@ -17,6 +16,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.session.HostLogins;
+import io.kubegraft.session.ManifestSurvey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +83,7 @@ public final class LostCluster implements AutoCloseable {
     }
     Recovery recovery = Recovery.of(spec, survey);
     return new Judged(
-        recovery, SoleManifests.admitted(recovery.plan(survey), fleet, forks), survey, outage);
+        recovery, ManifestSurvey.admitted(recovery.plan(survey), fleet, forks), survey, outage);
   }
 
   ClusterSpec spec() {

@@ -1,4 +1,4 @@
-package io.kubegraft.graft.step;
+package io.kubegraft.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SoleManifestsTest {
+class ManifestSurveyTest {
   private static final String FOLDER = "/etc/kubernetes/manifests/";
   private static final Action UPGRADE =
       new UpgradeAction.ControlPlane("cp-1", "v1.36.3", "kubeadm", true, false);
@@ -50,7 +50,7 @@ class SoleManifestsTest {
     steps
         .in(Phase.API_SERVERS)
         .add("cp-1", action, new Disruption.Restarts("a pod", "cp-1"), "", List.of());
-    return SoleManifests.admitted(
+    return ManifestSurvey.admitted(
         new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>()),
         new FewHosts(List.of(host)),
         1);
