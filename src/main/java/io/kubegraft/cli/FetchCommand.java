@@ -243,13 +243,17 @@ final class FetchCommand implements Callable<Integer>, InventoryCommand {
                 + " for "
                 + got.architecture()
                 + (got.trouble().isPresent()
-                    ? " is missing"
+                    ? isSpared(got)
+                        ? " is not on the site; only hosts with an old glibc need it"
+                        : " is missing"
                     : got.isNew() ? " is new" : " was there")));
     System.out.flush();
     List<Trouble> troubles =
         Stream.concat(
                 results.stream().flatMap(result -> result.troubles().stream()),
-                companions.stream().flatMap(got -> got.trouble().stream()))
+                companions.stream()
+                    .filter(got -> !isSpared(got))
+                    .flatMap(got -> got.trouble().stream()))
             .distinct()
             .toList();
     troubles()
@@ -262,6 +266,11 @@ final class FetchCommand implements Callable<Integer>, InventoryCommand {
       return ExitCode.OK;
     }
     return complete == 0 ? ExitCode.FAILED : ExitCode.PARTIAL;
+  }
+
+  /// A mirror has only the archive of containerd that its owner's hosts take.
+  private static boolean isSpared(Downloads.Got got) {
+    return got.file().isStatic() && got.trouble().filter(Trouble::isAbsence).isPresent();
   }
 
   private FetchTroubles troubles() {

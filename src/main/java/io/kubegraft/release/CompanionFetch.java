@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Fetches companions to a folder: programs from their makers' releases on GitHub, images from
 /// Kubernetes' registry. What is there already, and whole, stays as it is.
@@ -20,8 +22,7 @@ public record CompanionFetch(
       }
       folder.reopen(file);
       if (wanted.isImage()) {
-        new RegistryImage(registry, repository(wanted.companion()), wanted.tag(), architecture)
-            .save(file, name, watcher);
+        image(wanted, architecture, file, name);
       } else {
         programs(wanted, architecture, file, name);
       }
@@ -33,11 +34,36 @@ public record CompanionFetch(
     }
   }
 
-  /// In other registries than Kubernetes' own, Kubespray and kubeadm look for CoreDNS one level up.
-  private String repository(Companion companion) {
-    return companion == Companion.COREDNS && registry.base().getHost().equals(Sites.REGISTRY)
-        ? "coredns/coredns"
-        : companion.toString();
+  /// From the first place that has it. If none has, the trouble is that of the usual one.
+  private void image(CompanionFile wanted, Architecture architecture, Path file, Path name)
+      throws IOException {
+    List<TroubleException> absent = new ArrayList<>();
+    for (RegistryImage image : places(wanted, architecture)) {
+      try {
+        image.save(file, name, watcher);
+        return;
+      } catch (TroubleException e) {
+        if (!e.trouble().isAbsence()) {
+          throw e;
+        }
+        absent.add(e);
+      }
+    }
+    throw absent.getFirst();
+  }
+
+  /// A proxy of Kubernetes' registry has its layout. A mirror that was filled for kubeadm has
+  /// CoreDNS one level up; one for Kubespray has etcd as quay.io has it.
+  private List<RegistryImage> places(CompanionFile wanted, Architecture architecture) {
+    List<String> repositories =
+        wanted.companion() == Companion.ETCD
+            ? List.of("etcd", "coreos/etcd")
+            : List.of("coredns/coredns", "coredns");
+    return repositories.stream()
+        .flatMap(repository ->
+            wanted.tags().stream()
+                .map(tag -> new RegistryImage(registry, repository, tag, architecture)))
+        .toList();
   }
 
   /// @param sums the file that has the checksum of the other, among others or alone
@@ -52,7 +78,9 @@ public record CompanionFetch(
               "etcd-%s-linux-%s.tar.gz".formatted(version, architecture),
               "SHA256SUMS");
       case CONTAINERD -> {
-        String file = "containerd-%s-linux-%s.tar.gz".formatted(version.numbers(), architecture);
+        String file =
+            "containerd-%s%s-linux-%s.tar.gz"
+                .formatted(wanted.isStatic() ? "static-" : "", version.numbers(), architecture);
         yield new Published("containerd/containerd", file, file + ".sha256sum");
       }
       case RUNC -> new Published("opencontainers/runc", "runc." + architecture, "runc.sha256sum");

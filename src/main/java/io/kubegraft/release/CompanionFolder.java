@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /// Where companions lie in a folder of releases: `etcd/linux-amd64/etcd-v3.6.16.tar.gz`. Its
 /// checksum is beside each, in `NAME.sha256`. That is written last: without it a file is not
@@ -38,7 +40,26 @@ public record CompanionFolder(Path root) {
     try (InputStream in = Files.newInputStream(sumOf(path))) {
       return Sha256.listed(
               new String(in.readNBytes(LONGEST_SUM), StandardCharsets.ISO_8859_1), file.fileName())
-          .map(sum -> new StoredCompanion(file, architecture, path, sum, size));
+          .map(sum ->
+              new StoredCompanion(
+                  file,
+                  architecture,
+                  path,
+                  sum,
+                  size,
+                  file.isImage() ? new ImageArchive(path).name() : Optional.empty(),
+                  file.isArchive() && isRepacked(path)));
+    }
+  }
+
+  /// Its makers pack a folder; `fetch --from-node` packs single programs.
+  private static boolean isRepacked(Path archive) {
+    try (InputStream packed = Files.newInputStream(archive);
+        var tar = new TarArchiveInputStream(new GZIPInputStream(packed))) {
+      return Optional.ofNullable(tar.getNextEntry()).filter(it -> !it.isDirectory()).isPresent();
+    } catch (IOException e) {
+      // Its checksum tells that it is damaged.
+      return false;
     }
   }
 

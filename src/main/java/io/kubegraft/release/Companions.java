@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Which versions of etcd, containerd, runc and CoreDNS go with a Kubernetes, and which lie on the
-/// way to them. They are those of the lab, where the whole way is run.
+/// way to them. Those of etcd, containerd and runc are the lab's, where the whole way is run.
+/// CoreDNS is what kubeadm and Kubespray install: kubeadm upgrades no cluster with one that it does
+/// not know.
 ///
 /// @param kept those that stay as they are (`--keep`)
 /// @param chosen the operator's patch releases in the place of ours (`--with`)
@@ -39,8 +41,12 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
           new Row(CONTAINERD, "1.36", "2.2.9"),
           new Row(CONTAINERD, "1.36", "2.3.8"),
           new Row(RUNC, "1.36", "1.4.3"),
-          new Row(COREDNS, "1.31", "1.12.4"),
-          new Row(COREDNS, "1.36", "1.14.6"));
+          new Row(COREDNS, "1.31", "1.11.3"),
+          new Row(COREDNS, "1.33", "1.12.0"),
+          new Row(COREDNS, "1.34", "1.12.1"),
+          new Row(COREDNS, "1.35", "1.12.4"),
+          new Row(COREDNS, "1.36", "1.14.2"),
+          new Row(COREDNS, "1.37", "1.14.6"));
 
   /// containerd goes to its next minor version, or from one with long support (1.7, 2.0) to another
   /// (2.3).
@@ -55,7 +61,7 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
 
   /// Minor versions of which a patch release may be chosen.
   public static List<Minor> known(Companion companion) {
-    return rows(companion).map(row -> row.version().minor()).toList();
+    return rows(companion).map(row -> row.version().minor()).distinct().toList();
   }
 
   private static Stream<Row> rows(Companion companion) {
@@ -100,14 +106,30 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
       files.add(CompanionFile.programs(ETCD, version));
       files.add(CompanionFile.image(ETCD, version));
     }
-    for (Companion companion : List.of(CONTAINERD, RUNC)) {
-      upTo(companion, kubernetes)
-          .forEach(version -> files.add(CompanionFile.programs(companion, version)));
+    for (Version version : upTo(CONTAINERD, kubernetes)) {
+      files.add(CompanionFile.programs(CONTAINERD, version));
+      files.add(CompanionFile.staticContainerd(version));
     }
-    upTo(COREDNS, kubernetes).reversed().stream()
-        .limit(1)
-        .forEach(version -> files.add(CompanionFile.image(COREDNS, version)));
+    upTo(RUNC, kubernetes).forEach(version -> files.add(CompanionFile.programs(RUNC, version)));
+    dns(kubernetes).ifPresent(version -> files.add(CompanionFile.image(COREDNS, version)));
     return files;
+  }
+
+  /// Empty if it is kept.
+  public Optional<Version> dns(Minor kubernetes) {
+    return upTo(COREDNS, kubernetes).reversed().stream().findFirst();
+  }
+
+  /// What is looked for in a folder: these files, and each newer CoreDNS. An earlier `fetch` put
+  /// one of those there in the place of ours.
+  public List<CompanionFile> sought(Minor kubernetes) {
+    return Stream.concat(
+            files(kubernetes).stream(),
+            dns(kubernetes).stream()
+                .flatMap(
+                    ours -> rows(COREDNS).map(Row::version).filter(it -> it.compareTo(ours) > 0))
+                .map(newer -> CompanionFile.image(COREDNS, newer)))
+        .toList();
   }
 
   /// The options that say this.

@@ -1,10 +1,12 @@
 package io.kubegraft.release;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -14,6 +16,26 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 record ImageArchive(Path file) {
   private static final int HEADER = 512;
   private static final int BUFFER = 1 << 16;
+
+  /// As its index has it; empty if it has none, or can't be read.
+  Optional<String> name() {
+    try (var image = new TarArchiveInputStream(buffered(Files.newInputStream(file)))) {
+      for (TarArchiveEntry entry = image.getNextEntry();
+          entry != null;
+          entry = image.getNextEntry()) {
+        if (entry.getName().matches("(\\./)?index\\.json")) {
+          return Optional.ofNullable(
+              new ObjectMapper()
+                  .readTree(image.readNBytes(BUFFER))
+                  .at("/manifests/0/annotations/io.containerd.image.name")
+                  .textValue());
+        }
+      }
+    } catch (IOException e) {
+      // Its checksum tells that it is damaged.
+    }
+    return Optional.empty();
+  }
 
   /// Copies a program out of it. No name in the archive decides where anything is written.
   void extract(String program, Path to) throws IOException {

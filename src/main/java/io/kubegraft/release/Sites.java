@@ -6,7 +6,7 @@ package io.kubegraft.release;
 /// @param github the same of https://github.com
 /// @param registry the same of https://registry.k8s.io
 public record Sites(String kubernetes, String github, String registry) {
-  static final String REGISTRY = "registry.k8s.io";
+  public static final String REGISTRY = "registry.k8s.io";
 
   public static final Sites OFFICIAL =
       new Sites("https://dl.k8s.io", "https://github.com", "https://" + REGISTRY);

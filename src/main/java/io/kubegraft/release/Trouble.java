@@ -4,9 +4,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /// Why something of a release could not be fetched. No address in it has a login.
 public sealed interface Trouble {
+  /// Whether the site has no such thing. Some answer as if it were forbidden.
+  default boolean isAbsence() {
+    return this instanceof Status(URI _, int status) && Set.of(401, 403, 404).contains(status);
+  }
+
   /// @param proxy through which it was asked, as `HOST:PORT`
   record NoAnswer(URI address, Optional<String> proxy, IOException why) implements Trouble {}
 

@@ -78,16 +78,20 @@ class FetchCommandTest {
     server.publishImage("etcd", "3.6.16-0");
 
     Cli without = withCompanions();
-    server.publishImage("coredns", "v1.14.6");
+    server.publishImage("coredns/coredns", "v1.14.6");
     Cli with = withCompanions();
 
     assertThat(without.exit()).isEqualTo(ExitCode.PARTIAL);
     assertThat(without.out())
         .contains(
             "containerd v2.3.8 for amd64 is new", "CoreDNS v1.14.6 (image) for amd64 is missing");
-    assertThat(without.complaint()).contains("/v2/coredns/manifests/v1.14.6: HTTP status 404");
+    assertThat(without.complaint())
+        .contains("/v2/coredns/coredns/manifests/v1.14.6: HTTP status 404");
     assertThat(with.exit()).as(with.err()).isEqualTo(ExitCode.OK);
-    assertThat(with.out()).contains("etcd v3.6.16 for amd64 was there");
+    assertThat(with.out())
+        .contains(
+            "etcd v3.6.16 for amd64 was there",
+            "containerd v2.3.8 (static) for amd64 is not on the site");
   }
 
   @ParameterizedTest

@@ -740,6 +740,15 @@ final class PlannerTest {
         .contains("v1.20.2");
   }
 
+  @ParameterizedTest
+  @CsvSource({"v1.21.0, v1.20.2", "1.21.0, 1.20.2"})
+  void theVersionIsAdvisedInTheFormThatTheInventoryHas(String written, String advised) {
+    cluster.seen("k8s-node6", 16);
+    Plan plan = plan(Specs.example("2-add-worker.ini", "kube_version=" + written));
+    assertThat(plan.refusals().getFirst().next().inWords(Operator.unknown()))
+        .endsWith("kube_version: " + advised);
+  }
+
   @Test
   void theClustersOwnVersionIsNoContradictionWithOrWithoutV() {
     cluster.seen("k8s-node6", 16);

@@ -12,8 +12,11 @@ import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.Companion;
+import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.Companions;
 import io.kubegraft.release.Minor;
+import io.kubegraft.release.StoredCompanion;
+import io.kubegraft.release.Version;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.view.plan.PlanText;
@@ -177,6 +180,7 @@ class UpgradeCompanionsTest {
   void aContainerdOfAPackageOrBesideAnOldGlibcStaysAndTheKubeletGoesOn() {
     world.setup("w-1").containerd = new Installed("1.7.23", Optional.of("containerd.io"));
     world.setup("w-2").glibc = "2.31";
+    world.companions.removeIf(stored -> stored.file().isStatic());
     world.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
 
     Plan plan = world.plan("1.36");
@@ -188,7 +192,131 @@ class UpgradeCompanionsTest {
     assertThat(notes(plan))
         .contains(
             "containerd stays at its version on w-1: it is from the package containerd.io",
-            "on w-2: v2.3.8 needs glibc 2.34");
+            "on w-2: v2.3.8 needs glibc 2.34, and its static archive is not in releases");
+  }
+
+  @Test
+  void onlyAHostWithAnOldGlibcGetsTheStaticContainerd() {
+    world.setup("w-2").glibc = "2.31";
+    world.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(((CompanionAction) Plans.action(plan, "new-containerd/w-2")).source())
+        .endsWith("/containerd-static-v2.3.8.tar.gz");
+    assertThat(Plans.action(plan, "programs/w-2").inWords()).contains("containerd-static-v2.3.8");
+    assertThat(((CompanionAction) Plans.action(plan, "new-containerd/w-1")).source())
+        .endsWith("/containerd-v2.3.8.tar.gz");
+    assertThat(notes(plan)).contains("\ncontainerd_static_binary: true\n");
+  }
+
+  private void cameFrom(CompanionFile file, Optional<String> image, boolean isRepacked) {
+    world.companions.replaceAll(it ->
+        it.file().equals(file)
+            ? new StoredCompanion(
+                file, it.architecture(), it.path(), it.sha256(), it.size(), image, isRepacked)
+            : it);
+  }
+
+  private static CompanionFile image(Companion companion, String version) {
+    return CompanionFile.image(companion, Version.parse(version).orElseThrow());
+  }
+
+  @Test
+  void aFolderWithOnlyANewerCoreDnsThanKubeadmKnowsServesForAllElse() {
+    world.companions.removeIf(it -> it.file().equals(image(Companion.COREDNS, "1.14.2")));
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(changes(plan, Companion.CONTAINERD)).hasSize(6);
+    assertThat(changes(plan, Companion.COREDNS)).isEmpty();
+    assertThat(notes(plan))
+        .contains(
+            "kubeadm 1.36 may not know v1.14.6, and v1.14.2 is not in releases",
+            "coredns_version: 1.11.3");
+  }
+
+  @Test
+  void aCoreDnsThatRunsAndIsNewerThanKubeadmsIsNamed() {
+    world.dns =
+        Optional.of(
+            new Surroundings.Dns(
+                List.of(UpgradeWorld.OLD_DNS.replace("1.11.3", "1.14.6")), Optional.empty()));
+
+    assertThat(notes(world.plan("1.36")))
+        .contains("CoreDNS v1.14.6 is newer than the v1.14.2 of kubeadm 1.36");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mirror.example.org/etcd:v3.6.16, registry.k8s.io/etcd:v3.6.16",
+    "quay.io/coreos/etcd:v3.6.16, registry.k8s.io/etcd:3.6.16-0"
+  })
+  void etcdHasTheTagThatKubernetesRegistryWasSeenToHave(String fetched, String runs) {
+    world.cluster.endpoints = List.of();
+    CompanionFile etcd = image(Companion.ETCD, "3.6.16");
+    cameFrom(etcd, Optional.of(fetched), false);
+
+    assertThat(((CompanionAction) Plans.action(world.plan("1.36"), "new-etcd/cp-2/2")).source())
+        .isEqualTo(runs);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "quay.io/coreos, v3.5.16, v3.6.16",
+    "quay.io/coreos, 3.5.16-0, v3.6.16",
+    "own.example.org, v3.5.16, v3.6.16",
+    "own.example.org, '', 3.6.16-0"
+  })
+  void etcdOfAnotherRegistryHasThatOnesKindOfTag(String repository, String tag, String next) {
+    world.cluster.endpoints = List.of();
+    world.etcdRepository = repository;
+    world.etcdTag = tag;
+
+    assertThat(((CompanionAction) Plans.action(world.plan("1.36"), "new-etcd/cp-2/2")).source())
+        .isEqualTo(repository + "/etcd:" + next);
+  }
+
+  @Test
+  void noNodeGetsAKubeletThatNeedsAContainerdWhichItsGlibcDoesNotRun() {
+    UpgradeWorld late = new UpgradeWorld("v1.37.2").has("v1.38.0").withOldCompanions();
+    late.setup("w-2").glibc = "2.31";
+    late.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
+    assertThat(late.plan("1.38").steps()).extracting(Step::id).contains("new-kubelet/w-2");
+
+    late.companions.removeIf(stored -> stored.file().isStatic());
+    Plan plan = late.plan("1.38");
+
+    assertThat(plan.steps()).extracting(Step::id).doesNotContain("new-kubelet/w-2");
+    assertThat(plan.toString()).contains("containerd 1.7.23 is too old");
+  }
+
+  @Test
+  void imagesOfAnotherRegistryAreNamedForPushing() {
+    world.dns =
+        Optional.of(
+            new Surroundings.Dns(List.of("own.example.org/coredns:v1.11.3"), Optional.empty()));
+
+    assertThat(world.plan("1.36").notes())
+        .filteredOn(note -> note.sentence().contains("Push those"))
+        .flatMap(Note::lines)
+        .containsExactly("own.example.org/coredns:v1.14.2");
+  }
+
+  @Test
+  void kubesprayGetsTheChecksumsOfTheMakersFilesAndNeverThatOfARepackedOne() {
+    CompanionFile etcd =
+        CompanionFile.programs(Companion.ETCD, Version.parse("3.6.16").orElseThrow());
+    cameFrom(etcd, Optional.empty(), true);
+
+    assertThat(notes(world.plan("1.36")).lines())
+        .contains(
+            "kubelet_binary_checksum: sha256:" + "ab".repeat(32),
+            "kubeadm_binary_checksum: sha256:" + "ab".repeat(32),
+            "kubectl_binary_checksum: sha256:" + "ab".repeat(32),
+            "containerd_archive_checksum: sha256:" + "cd".repeat(32),
+            "runc_binary_checksum: sha256:" + "cd".repeat(32),
+            "etcd_binary_checksum: \"sha256:{{ etcd_download_url | dirname }}/SHA256SUMS\"");
   }
 
   @Test
@@ -204,12 +332,12 @@ class UpgradeCompanionsTest {
 
   @Test
   void aRolloutOfCoreDnsThatWasCutOffIsGoneOnWithAndKnowsItsWayBack() {
-    String both = UpgradeWorld.OLD_DNS.replace("v1.11.3", "v1.14.6");
+    String both = UpgradeWorld.OLD_DNS.replace("v1.11.3", "v1.14.2");
     world.dns =
         Optional.of(new Surroundings.Dns(List.of(both, UpgradeWorld.OLD_DNS), Optional.empty()));
 
     assertThat(Plans.action(world.plan("1.36"), "new-coredns/cp-1"))
-        .isEqualTo(new CompanionAction.Dns("v1.36.3", "v1.14.6", both, UpgradeWorld.OLD_DNS));
+        .isEqualTo(new CompanionAction.Dns("v1.36.3", "v1.14.2", both, UpgradeWorld.OLD_DNS));
   }
 
   @Test
@@ -225,8 +353,12 @@ class UpgradeCompanionsTest {
   void kubesprayIsToldWhatRunsAfterwards() {
     assertThat(notes(world.plan("1.36")))
         .contains(
-            "kube_version: 1.36.3, etcd_version: 3.6.16, containerd_version: 2.3.8, runc_version:"
-                + " 1.4.3, coredns_version: 1.14.6");
+            "\nkube_version: 1.36.3\n",
+            "\netcd_version: 3.6.16\n",
+            "\ncontainerd_version: 2.3.8\n",
+            "\nrunc_version: 1.4.3\n",
+            "\ncoredns_version: 1.14.2\n")
+        .doesNotContain("containerd_static_binary", "--ignore-preflight-errors", "Push those");
   }
 
   @Test

@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A cluster of three control planes and three workers that is to be upgraded, for a test to
@@ -103,6 +104,8 @@ public final class UpgradeWorld {
   Optional<String> check = Optional.empty();
   boolean pause;
   String architecture = "amd64";
+  String etcdRepository = "registry.k8s.io";
+  String etcdTag = "";
   ClusterSpec spec;
 
   public UpgradeWorld(String version) {
@@ -186,7 +189,8 @@ public final class UpgradeWorld {
       setup.runc = new Installed("1.1.14", Optional.empty());
     }
     dns = Optional.of(new Surroundings.Dns(List.of(OLD_DNS), Optional.empty()));
-    Stream.of(new Minor(1, 35), new Minor(1, 36))
+    IntStream.rangeClosed(31, 37)
+        .mapToObj(minor -> new Minor(1, minor))
         .flatMap(kubernetes -> Companions.USUAL.files(kubernetes).stream())
         .distinct()
         .forEach(file ->
@@ -196,7 +200,9 @@ public final class UpgradeWorld {
                     Architecture.AMD64,
                     Path.of("releases", CompanionFolder.place(file, Architecture.AMD64)),
                     Sha256.parse("cd".repeat(32)).orElseThrow(),
-                    1_000_000)));
+                    1_000_000,
+                    Optional.empty(),
+                    false)));
     return this;
   }
 
@@ -274,7 +280,7 @@ public final class UpgradeWorld {
             spec,
             new UpgradeFindings(
                 cluster.state(),
-                new RunningVersions(running, kubeProxy, "registry.k8s.io", "registry.k8s.io"),
+                new RunningVersions(running, kubeProxy, "registry.k8s.io", etcdRepository, etcdTag),
                 new Occupancy(pods, room, budgets),
                 setups.entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().read())),

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class CompanionFetchTest {
@@ -109,6 +111,56 @@ class CompanionFetchTest {
     assertThat(entries.values()).noneMatch(content -> content.contains("amd64"));
     assertThat(entries.get("index.json")).contains("/k8s/etcd:3.6.16-0");
     assertThat(root.resolve("etcd/linux-arm64")).isDirectoryNotContaining("glob:**/.*");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COREDNS, 1.14.2, coredns/coredns, v1.14.2",
+    "COREDNS, 1.14.2, coredns, v1.14.2",
+    "ETCD, 3.6.16, etcd, 3.6.16-0",
+    "ETCD, 3.6.16, etcd, v3.6.16",
+    "ETCD, 3.6.16, etcd, 3.6.16",
+    "ETCD, 3.6.16, coreos/etcd, v3.6.16"
+  })
+  void anImageIsFoundInEachLayoutOfAMirrorAndTheFolderKnowsWhere(
+      Companion companion, String version, String repository, String tag) throws IOException {
+    CompanionFile file = CompanionFile.image(companion, Version.parse(version).orElseThrow());
+    server.publishImage("k8s/" + repository, tag);
+
+    fetch(file);
+
+    assertThat(new CompanionFolder(root).stored(file, Architecture.ARM64).orElseThrow().image())
+        .contains(server.url().replace("http://", "") + "/k8s/" + repository + ":" + tag);
+  }
+
+  @Test
+  void theStaticContainerdLiesBesideTheUsualOne() {
+    String name = "containerd-static-2.3.8-linux-arm64.tar.gz";
+    String address = "/containerd/containerd/releases/download/v2.3.8/" + name;
+    server.text(address, "static");
+    server.text(address + ".sha256sum", sum("static") + "  " + name + "\n");
+
+    fetch(CompanionFile.staticContainerd(Version.parse("2.3.8").orElseThrow()));
+
+    assertThat(root.resolve("containerd/linux-arm64/containerd-static-v2.3.8.tar.gz"))
+        .hasContent("static");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bin, false", "bin/etcd, true"})
+  void anArchiveOfANodesProgramsIsToldFromThatOfTheMakers(String packed, boolean isRepacked)
+      throws IOException, InterruptedException {
+    Files.writeString(Files.createDirectory(root.resolve("bin")).resolve("etcd"), "etcd");
+    CompanionFolder folder = new CompanionFolder(root);
+    Path file = folder.path(ETCD, Architecture.ARM64);
+    folder.reopen(file);
+    new ProcessBuilder("tar", "-C", root.toString(), "-czf", file.toString(), packed)
+        .start()
+        .waitFor();
+    folder.complete(file, Sha256.of(file));
+
+    assertThat(folder.stored(ETCD, Architecture.ARM64).orElseThrow().isRepacked())
+        .isEqualTo(isRepacked);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,11 @@ class CompanionsTest {
     "containerd, 2.1.5, 1.37, 2.2.9 2.3.8",
     "containerd, 2.2.1, 1.37, 2.3.8",
     "runc, 1.1.14, 1.36, 1.4.3",
+    "coredns, 1.11.1, 1.32, 1.11.3",
+    "coredns, 1.11.1, 1.33, 1.12.0",
+    "coredns, 1.11.1, 1.34, 1.12.1",
+    "coredns, 1.11.1, 1.35, 1.12.4",
+    "coredns, 1.11.1, 1.36, 1.14.2",
     "coredns, 1.11.1, 1.37, 1.14.6",
     "coredns, 1.13.1, 1.35, ''"
   })
@@ -59,15 +65,27 @@ class CompanionsTest {
   }
 
   @Test
-  void everyVersionIsOneThatTheLabRuns() throws IOException {
-    for (String kubernetes : Set.of("1.34", "1.37")) {
-      for (CompanionFile file : Companions.USUAL.files(Minor.parse(kubernetes).orElseThrow())) {
-        Path module =
-            Path.of("lab/programs", file.companion() + "-" + file.version().minor(), "go.mod");
-
-        assertThat(Files.readString(module))
-            .containsPattern("require \\S+ " + file.version() + "\n");
+  void everyVersionFromTheLabsDefaultOnIsOneThatItRuns() throws IOException {
+    StringBuilder modules = new StringBuilder();
+    try (Stream<Path> groups = Files.list(Path.of("lab/programs"))) {
+      for (Path group : groups.toList()) {
+        modules.append(Files.readString(group.resolve("go.mod")));
       }
     }
+    for (String kubernetes : Set.of("1.35", "1.36", "1.37")) {
+      for (CompanionFile file : Companions.USUAL.files(Minor.parse(kubernetes).orElseThrow())) {
+        assertThat(modules)
+            .containsPattern("require \\S*" + file.companion() + "\\S* " + file.version() + "\n");
+      }
+    }
+  }
+
+  @Test
+  void theCoreDnsOfAnEarlierFetchIsLookedForAndNotFetched() {
+    CompanionFile earlier =
+        CompanionFile.image(Companion.COREDNS, Version.parse("1.14.6").orElseThrow());
+
+    assertThat(Companions.USUAL.sought(new Minor(1, 36))).contains(earlier);
+    assertThat(Companions.USUAL.files(new Minor(1, 36))).doesNotContain(earlier);
   }
 }

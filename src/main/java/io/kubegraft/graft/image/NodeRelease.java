@@ -84,9 +84,10 @@ public final class NodeRelease {
   public Optional<Source> source(CompanionFile file) {
     String name = file.companion().toString();
     if (file.isImage()) {
-      return image(name, file.tag());
+      return file.tags().stream().flatMap(tag -> image(name, tag).stream()).findFirst();
     }
-    Optional<String> path = path(name, file.version());
+    // Whatever containerd a node has is saved as the usual archive.
+    Optional<String> path = path(name, file.version()).filter(_ -> !file.isStatic());
     return switch (file.companion()) {
       case ETCD -> path.map(it -> archive(it, "etcd etcdctl etcdutl"));
       case CONTAINERD -> path.map(it -> archive(it, "containerd containerd-shim-runc-v2 ctr"));

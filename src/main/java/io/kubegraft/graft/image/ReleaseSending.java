@@ -124,7 +124,8 @@ public final class ReleaseSending implements Work {
     }
   }
 
-  /// Released images have the name of their registry, and their architecture in it.
+  /// Released images have the name of their registry, and their architecture in it. Registries
+  /// write the version of etcd in several ways.
   private void name(ReleasedFile file) {
     String wanted = file.image().orElseThrow();
     int tag = wanted.lastIndexOf(':');
@@ -136,9 +137,9 @@ public final class ReleaseSending implements Work {
                 "pattern",
                 "/"
                     + component
-                    + "(-[a-z0-9]+)?:"
-                    + wanted.substring(tag + 1).replace(".", "\\.")
-                    + "$"),
+                    + "(-[a-z0-9]+)?:v?"
+                    + wanted.substring(tag + 1).replaceAll("^v|-0$", "").replace(".", "\\.")
+                    + "(-0)?$"),
         TO_NAME);
   }
 

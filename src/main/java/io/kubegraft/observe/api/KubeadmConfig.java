@@ -119,6 +119,11 @@ public final class KubeadmConfig {
         .orElseGet(() -> imageRepository(text));
   }
 
+  static String etcdTag(String text) {
+    Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(text);
+    return text(map(map(map(document).get("etcd")).get("local")).get("imageTag"));
+  }
+
   private static Map<?, ?> map(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }

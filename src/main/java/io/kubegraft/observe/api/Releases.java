@@ -46,7 +46,8 @@ public final class Releases {
         controlPlanes,
         kubeProxy.image().map(Releases::version),
         KubeadmConfig.imageRepository(configuration),
-        KubeadmConfig.etcdRepository(configuration));
+        KubeadmConfig.etcdRepository(configuration),
+        KubeadmConfig.etcdTag(configuration));
   }
 
   private static Stream<String> versions(List<Container> containers) {

@@ -2,10 +2,12 @@ package io.kubegraft.operation.upgrade;
 
 import io.kubegraft.operation.fetch.AskedRelease;
 import io.kubegraft.operation.fetch.Downloads;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.upgrade.Lacking;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
+import io.kubegraft.release.Companion;
 import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
 import io.kubegraft.release.Version;
@@ -43,7 +45,7 @@ public record ReleaseCache(Downloads downloads) {
       return new WantedVersion(
           wanted.minor(), Optional.of(downloads.versions(List.of(asked(wanted))).getFirst()));
     } catch (TroubleException e) {
-      throw refused(List.of(e.trouble()));
+      throw refused(List.of(e.trouble()), Stream.empty());
     }
   }
 
@@ -57,6 +59,7 @@ public record ReleaseCache(Downloads downloads) {
   /// @throws RefusedException if something can't be had
   void fill(Lacking lacking) {
     List<Trouble> troubles = new ArrayList<>();
+    List<Companion> missing = new ArrayList<>();
     try {
       List<Version> versions =
           downloads.versions(lacking.releases().stream().map(ReleaseCache::asked).toList());
@@ -67,21 +70,32 @@ public record ReleaseCache(Downloads downloads) {
       }
       downloads
           .companions(lacking.companions(), lacking.machines())
-          .forEach(got -> got.trouble().ifPresent(troubles::add));
+          .forEach(got ->
+              got.trouble()
+                  .ifPresent(trouble -> {
+                    troubles.add(trouble);
+                    missing.add(got.file().companion());
+                  }));
     } catch (TroubleException e) {
       troubles.add(e.trouble());
     }
     if (!troubles.isEmpty()) {
-      throw refused(troubles.stream().distinct().toList());
+      throw refused(troubles.stream().distinct().toList(), missing.stream());
     }
   }
 
-  private RefusedException refused(List<Trouble> troubles) {
+  /// What is not to be had is named in the plan.
+  void fillIfOnSite(Lacking wished) {
+    downloads.companions(wished.companions(), wished.machines());
+  }
+
+  private RefusedException refused(List<Trouble> troubles, Stream<Companion> missing) {
     List<Problem> problems = downloads.troubles().problems(troubles);
     return new RefusedException(
         problems.getFirst().code(),
         problems.stream().map(Problem::what).collect(Collectors.joining("\n")),
         Next.all(problems.stream().map(Problem::next))
+            .then(Next.all(missing.distinct().map(CompanionAction::keep)))
             .then(
                 Next.applyWith("--programs FOLDER")
                     .as("downloads nothing; kubegraft fetch fills FOLDER on any machine")));

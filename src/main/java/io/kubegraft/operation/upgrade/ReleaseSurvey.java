@@ -6,6 +6,8 @@ import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.release.Architecture;
@@ -36,6 +38,7 @@ import java.util.stream.Stream;
 /// @param sharedGates of ConfigMap kubelet-config
 record ReleaseSurvey(
     Trials trials,
+    ClusterSpec spec,
     ClusterState state,
     RunningVersions running,
     Map<String, KubeletSetup> kubelets,
@@ -46,10 +49,7 @@ record ReleaseSurvey(
       Pattern.compile("--(node-ip|hostname-override|provider-id|node-labels)=.*");
 
   Verdicts verdicts(WantedVersion to, List<Release> releases, List<StoredCompanion> companions) {
-    Set<Architecture> machines =
-        state.nodes().stream()
-            .flatMap(node -> Architecture.parse(node.architecture()).stream())
-            .collect(Collectors.toSet());
+    Set<Architecture> machines = LiveHosts.machines(spec.hosts(), state);
     List<Version> servers =
         versions(running.controlPlanes().values().stream().flatMap(Set::stream));
     List<Version> nodes = versions(state.nodes().stream().map(Node::kubeletVersion));

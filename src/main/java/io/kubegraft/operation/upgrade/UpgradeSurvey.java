@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 /// there, and what newer programs would say to the cluster's settings. The cluster is looked at
 /// once, the folder of releases as often as something is fetched to it.
 public final class UpgradeSurvey {
+  private final ClusterSpec spec;
   private final ClusterState state;
   private final RunningVersions running;
   private final Occupancy occupancy;
@@ -66,7 +67,8 @@ public final class UpgradeSurvey {
       Optional<ControlPlaneModel> controlPlane,
       Optional<MemberSetup> member) {}
 
-  private UpgradeSurvey(LiveCluster cluster, ClusterState state) {
+  private UpgradeSurvey(LiveCluster cluster, ClusterSpec spec, ClusterState state) {
+    this.spec = spec;
     this.state = state;
     this.running = cluster.api().releases().read();
     this.occupancy = occupancy(cluster, state);
@@ -83,8 +85,8 @@ public final class UpgradeSurvey {
             seen ->
                 (!settling.hasWaited() && cluster.api().runAtWork().isEmpty())
                     || isWell(cluster, seen));
-    UpgradeSurvey survey = settling.look(() -> new UpgradeSurvey(cluster, state));
-    survey.lookAtHosts(fleet, spec, forks);
+    UpgradeSurvey survey = settling.look(() -> new UpgradeSurvey(cluster, spec, state));
+    survey.lookAtHosts(fleet, forks);
     return survey;
   }
 
@@ -106,7 +108,7 @@ public final class UpgradeSurvey {
                             && cluster.api().staticPods().missing(node.name()).isEmpty())));
   }
 
-  private void lookAtHosts(Fleet fleet, ClusterSpec spec, int forks) {
+  private void lookAtHosts(Fleet fleet, int forks) {
     Set<String> nodes = names(spec.only(host -> Newcomers.isLiveNode(host, state)).hosts());
     Set<String> servers = names(Newcomers.liveControlPlanes(spec, state));
     Set<String> services =
@@ -149,7 +151,7 @@ public final class UpgradeSurvey {
     try {
       releases = new ReleaseFolder(Path.of(wanted.folder())).releases();
       CompanionFolder folder = new CompanionFolder(Path.of(wanted.folder()));
-      for (CompanionFile file : wanted.companions().files(wanted.to().minor())) {
+      for (CompanionFile file : wanted.companions().sought(wanted.to().minor())) {
         for (Architecture machine : Architecture.values()) {
           folder.stored(file, machine).ifPresent(companions::add);
         }
@@ -170,7 +172,7 @@ public final class UpgradeSurvey {
         members,
         silent,
         new ReleaseSurvey(
-                trials, state, running, kubelets, controlPlanes, surroundings.kubeletGates())
+                trials, spec, state, running, kubelets, controlPlanes, surroundings.kubeletGates())
             .verdicts(wanted.to(), releases, companions),
         use,
         surroundings,

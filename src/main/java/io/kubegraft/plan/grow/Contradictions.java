@@ -25,26 +25,22 @@ final class Contradictions {
     compare(
         spec,
         "kube_version",
-        Optional.of(settings.kubernetesVersion()),
-        Contradictions::withoutV,
+        // As the inventory writes it: Kubespray wants a `v` up to v2.27, and none since.
+        Optional.ofNullable(spec.wishes().get("kube_version"))
+            .map(wish ->
+                (wish.value().startsWith("v") ? "v" : "") + withoutV(settings.kubernetesVersion())),
         refusals);
-    compare(spec, "kube_pods_subnet", settings.podSubnet(), text -> text, refusals);
-    compare(spec, "kube_service_addresses", settings.serviceSubnet(), text -> text, refusals);
-    compare(spec, "kube_cert_dir", Optional.of(settings.certificatesDir()), text -> text, refusals);
+    compare(spec, "kube_pods_subnet", settings.podSubnet(), refusals);
+    compare(spec, "kube_service_addresses", settings.serviceSubnet(), refusals);
+    compare(spec, "kube_cert_dir", Optional.of(settings.certificatesDir()), refusals);
     containerManager(spec, state, refusals);
     return refusals;
   }
 
   private static void compare(
-      ClusterSpec spec,
-      String variable,
-      Optional<String> live,
-      java.util.function.UnaryOperator<String> normal,
-      List<Refusal> refusals) {
+      ClusterSpec spec, String variable, Optional<String> live, List<Refusal> refusals) {
     WantedSetting wanted = spec.wishes().get(variable);
-    if (wanted != null
-        && live.isPresent()
-        && !says(normal.apply(live.get()), normal.apply(wanted.value()))) {
+    if (wanted != null && live.isPresent() && !says(live.get(), wanted.value())) {
       refusals.add(refusal(variable, wanted, live.get()));
     }
   }

@@ -9,15 +9,16 @@ import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.release.Companion;
+import io.kubegraft.release.Companions;
+import io.kubegraft.release.Sites;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What other tools must be told after an upgrade, or they would take it back.
@@ -25,8 +26,10 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
   public List<Note> notes() {
     List<Note> notes = new ArrayList<>();
     if (found.kubelets().values().stream().anyMatch(KubeletSetup::isOfKubespray)) {
-      notes.add(kubespray());
+      notes.addAll(new KubesprayLines(found, target, versions()).notes());
     }
+    newerDns().ifPresent(notes::add);
+    toPush().ifPresent(notes::add);
     packages().ifPresent(notes::add);
     otherKubeadms().ifPresent(notes::add);
     if (steps.stream()
@@ -39,22 +42,51 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
     return notes;
   }
 
-  private Note kubespray() {
-    Map<String, String> variables = new LinkedHashMap<>();
-    variables.put("kube_version", target.numbers());
-    // Also what this run does not change: one that was interrupted may have done it.
+  /// Also what this run does not change: one that was interrupted may have done it.
+  private Map<Companion, Version> versions() {
+    Map<Companion, Version> versions = new EnumMap<>(Companion.class);
     for (Companion companion : Companion.values()) {
       Stream.concat(running(companion), planned(companion))
           .flatMap(version -> Version.parse(version).stream())
           .max(Version::compareTo)
-          .ifPresent(version -> variables.put(companion + "_version", version.numbers()));
+          .ifPresent(version -> versions.put(companion, version));
     }
-    return new Note(
-        "before Kubespray runs again, take a release of it that knows these versions, and set them"
-            + " in the inventory; otherwise it installs its own, also older ones: "
-            + variables.entrySet().stream()
-                .map(each -> each.getKey() + ": " + each.getValue())
-                .collect(Collectors.joining(", ")));
+    return versions;
+  }
+
+  private Optional<Note> newerDns() {
+    return Optional.ofNullable(versions().get(Companion.COREDNS))
+        .flatMap(runs ->
+            Companions.USUAL
+                .dns(target.minor())
+                .filter(usual -> runs.compareTo(usual) > 0)
+                .map(usual ->
+                    new Note(
+                        ("CoreDNS %s is newer than the %s of kubeadm %s. A kubeadm that does not know it"
+                                + " upgrades only with this option (in Kubespray: kubeadm_ignore_preflight_errors):")
+                            .formatted(runs, usual, target.minor()),
+                        List.of(
+                            "--ignore-preflight-errors=CoreDNSUnsupportedPlugins,CoreDNSMigration"))));
+  }
+
+  /// Those of the last pass that has them, unless they are Kubernetes' own.
+  private Optional<Note> toPush() {
+    Map<String, String> byRepository = new TreeMap<>();
+    steps.stream()
+        .flatMap(step ->
+            step.action() instanceof UpgradeAction.SendRelease it
+                ? it.files().stream()
+                : Stream.empty())
+        .flatMap(file -> file.image().stream())
+        .filter(image -> !image.startsWith(Sites.REGISTRY + "/"))
+        .forEach(image -> byRepository.put(image.substring(0, image.lastIndexOf(':')), image));
+    return byRepository.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                "kubegraft puts these images on the hosts, and into no registry. Push those that yours"
+                    + " lacks: a node that another tool adds must pull them",
+                List.copyOf(byRepository.values())));
   }
 
   private Stream<String> planned(Companion companion) {

@@ -15,10 +15,13 @@ import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
+import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.Companions;
 import io.kubegraft.release.Minor;
+import io.kubegraft.release.Sites;
+import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,6 +61,7 @@ public final class CompanionWay {
   private final UpgradeFindings found;
   private final UpgradeRequest wanted;
   private final LiveHosts hosts;
+  private final CompanionChoice choice;
   private final Map<Version, List<EtcdRound>> etcd = new HashMap<>();
   private final Map<Turn, List<CompanionFile>> runtimes = new HashMap<>();
   private final Map<Version, DnsChange> dns = new HashMap<>();
@@ -78,6 +82,7 @@ public final class CompanionWay {
     this.found = found;
     this.wanted = wanted;
     this.hosts = hosts;
+    this.choice = new CompanionChoice(found);
     LiveVersions versions = new LiveVersions(found);
     planEtcd(passes, versions.oldestServer().minor());
     going.forEach(host -> planRuntime(host, passes, versions.kubelet(host.nodeName()).minor()));
@@ -98,7 +103,8 @@ public final class CompanionWay {
         continue;
       }
       for (Version to : wanted.companions().way(ETCD, oldest.get(), pass.version().minor())) {
-        CompanionFile file = new CompanionFile(ETCD, to, !EtcdHosts.isExternal(found.state()));
+        CompanionFile file =
+            new CompanionFile(ETCD, to, !EtcdHosts.isExternal(found.state()), false);
         List<EtcdMember> older =
             running.entrySet().stream()
                 .filter(member -> member.getValue().compareTo(to) < 0)
@@ -129,10 +135,13 @@ public final class CompanionWay {
   }
 
   private void planRuntime(HostSpec host, List<Pass> passes, Minor kubelet) {
-    Optional<KubeletSetup> setup = Optional.ofNullable(found.kubelets().get(host.name()));
+    KubeletSetup setup = found.kubelets().get(host.name());
+    Optional<Architecture> machine = hosts.architecture(host);
+    if (setup == null || machine.isEmpty()) {
+      return;
+    }
     for (Companion companion : List.of(RUNC, CONTAINERD)) {
-      Optional<Installed> installed =
-          setup.flatMap(it -> companion == RUNC ? it.runc() : it.containerd());
+      Optional<Installed> installed = companion == RUNC ? setup.runc() : setup.containerd();
       Optional<Version> running = installed.flatMap(it -> Version.parse(it.version()));
       for (Pass pass : passes) {
         if (running.isEmpty()
@@ -142,7 +151,7 @@ public final class CompanionWay {
         }
         List<CompanionFile> files =
             wanted.companions().way(companion, running.get(), pass.version().minor()).stream()
-                .map(to -> CompanionFile.programs(companion, to))
+                .map(to -> choice.programs(companion, to, machine.get(), setup))
                 .toList();
         if (!files.isEmpty() && mayChange(host, installed.orElseThrow(), files)) {
           runtimes
@@ -173,11 +182,16 @@ public final class CompanionWay {
   private Optional<String> tooNew(HostSpec host, CompanionFile file) {
     return hosts
         .architecture(host)
-        .flatMap(machine -> found.stored(file, machine))
-        .flatMap(stored ->
+        .flatMap(machine ->
             Optional.ofNullable(found.kubelets().get(host.name()))
-                .flatMap(setup -> found.verdicts().lacksGlibc(stored.shown(), setup.glibc())))
-        .map(glibc -> file.version() + " needs glibc " + glibc);
+                .flatMap(
+                    setup -> choice.obstacle(file.companion(), file.version(), machine, setup)))
+        .map(glibc ->
+            file.version() + " needs glibc " + glibc + ", and its static archive " + notFetched());
+  }
+
+  private String notFetched() {
+    return "is not in %s; kubegraft fetch %s brings it".formatted(wanted.folder(), wanted.to());
   }
 
   private void planDns(Surroundings.Dns running, Version last) {
@@ -204,6 +218,14 @@ public final class CompanionWay {
     Map.Entry<Version, Matcher> oldest = images.entrySet().iterator().next();
     for (Version to : wanted.companions().way(COREDNS, oldest.getKey(), last.minor())) {
       CompanionFile file = CompanionFile.image(COREDNS, to);
+      Optional<StoredCompanion> other = choice.insteadOf(file);
+      if (other.isPresent()) {
+        notes.add(
+            new Note(
+                "CoreDNS stays at its version: kubeadm %s may not know %s, and %s %s"
+                    .formatted(last.minor(), other.get().file().version(), to, notFetched())));
+        return;
+      }
       dns.put(last, new DnsChange(file, oldest.getValue().group(1), oldest.getValue().group()));
       hosts.all().stream().filter(hosts::isReached).forEach(host -> need(last, host, file));
     }
@@ -247,11 +269,27 @@ public final class CompanionWay {
   /// By which name the cluster will run an image.
   public String image(Version pass, CompanionFile file) {
     return dns(pass)
-            .filter(_ -> file.companion() == COREDNS)
-            .map(DnsChange::repository)
-            .orElseGet(() -> found.running().etcdRepository() + "/etcd")
-        + ":"
-        + file.tag();
+        .filter(_ -> file.companion() == COREDNS)
+        .map(change -> change.repository() + ":" + file.version())
+        .orElseGet(() -> found.running().etcdRepository() + "/etcd:" + etcdTag(file));
+  }
+
+  /// etcd's makers write `v3.6.16` in quay.io/coreos, from where Kubespray takes it. Kubernetes'
+  /// registry has tags of its own, such as `3.6.16-0`: the one that was fetched is there.
+  private String etcdTag(CompanionFile file) {
+    String repository = found.running().etcdRepository();
+    if (repository.endsWith("/coreos")
+        || (found.running().etcdTag().startsWith("v") && !repository.equals(Sites.REGISTRY))) {
+      return file.version().toString();
+    }
+    return found.companions().stream()
+        .filter(stored -> stored.file().equals(file))
+        .flatMap(stored -> stored.image().stream())
+        .filter(name -> !name.contains("/coreos/"))
+        .map(name -> name.substring(name.lastIndexOf(':') + 1))
+        .filter(file.tags()::contains)
+        .findFirst()
+        .orElse(file.tags().getFirst());
   }
 
   /// Why something does not go along.

@@ -59,9 +59,17 @@ public final class LiveHosts {
         .flatMap(Architecture::parse);
   }
 
-  /// Of the nodes.
   public Set<Architecture> machines() {
-    return all().stream().flatMap(host -> architecture(host).stream()).collect(Collectors.toSet());
+    return machines(all(), state);
+  }
+
+  /// Of the nodes that are among these hosts. No other node is sent anything.
+  public static Set<Architecture> machines(List<HostSpec> hosts, ClusterState state) {
+    return hosts.stream()
+        .filter(host -> Newcomers.isLiveNode(host, state))
+        .flatMap(host -> state.node(host.nodeName()).stream())
+        .flatMap(node -> Architecture.parse(node.architecture()).stream())
+        .collect(Collectors.toSet());
   }
 
   public Optional<HostSpec> of(String node) {

@@ -25,6 +25,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Version;
@@ -333,7 +334,7 @@ final class UpgradeAdmission {
     }
     if (minor >= ENDS_WITH_CONTAINERD_1
         && node.containerRuntime().startsWith("containerd://1.")
-        && !getsContainerd(kubelet, version)) {
+        && !getsContainerd(node, kubelet, version)) {
       reasons.add(
           node.containerRuntime().replace("://", " ")
               + " is too old (needs 2.0 from 1."
@@ -343,13 +344,19 @@ final class UpgradeAdmission {
     return reasons.stream();
   }
 
-  private boolean getsContainerd(KubeletSetup kubelet, Version version) {
+  private boolean getsContainerd(Node node, KubeletSetup kubelet, Version version) {
     return kubelet
         .containerd()
         .filter(it -> it.owner().isEmpty())
         .flatMap(it -> Version.parse(it.version()))
-        .filter(
-            runs -> !wanted.companions().way(Companion.CONTAINERD, runs, version.minor()).isEmpty())
+        .flatMap(runs ->
+            wanted.companions().way(Companion.CONTAINERD, runs, version.minor()).stream()
+                .findFirst())
+        .filter(to ->
+            Architecture.parse(node.architecture())
+                .flatMap(it ->
+                    new CompanionChoice(found).obstacle(Companion.CONTAINERD, to, it, kubelet))
+                .isEmpty())
         .isPresent();
   }
 

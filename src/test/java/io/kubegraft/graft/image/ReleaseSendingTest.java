@@ -76,6 +76,18 @@ class ReleaseSendingTest {
   }
 
   @Test
+  void etcdGetsTheTagOfTheClustersRegistryWhicheverItWasFetchedBy() throws IOException {
+    add(
+        "etcd.tar",
+        "registry.k8s.io/etcd:3.6.16-0 sha256:2 complete true\nend\n",
+        Optional.of("quay.io/coreos/etcd:v3.6.16"));
+
+    sending().act((_, _, _) -> {});
+
+    assertThat(first.text("/var/lib/ctr/table")).contains("quay.io/coreos/etcd:v3.6.16 sha256:2");
+  }
+
+  @Test
   void aFileThatHasChangedSinceItWasFetchedIsNeverSent() throws IOException {
     Files.writeString(release.resolve("kubelet"), "another kubelet");
 

@@ -9,6 +9,7 @@ import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.plan.upgrade.Lacking;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
@@ -78,7 +79,10 @@ class ReleaseCacheTest {
   void aMirrorThatLacksOneFileIsARefusalWithItsAddress() {
     assertThatThrownBy(() -> cache().fill(LACKING))
         .isInstanceOf(RefusedException.class)
-        .hasMessageContaining(server.url() + "/opencontainers/runc/releases/download/v1.4.3/");
+        .hasMessageContaining(server.url() + "/opencontainers/runc/releases/download/v1.4.3/")
+        .extracting(it -> ((RefusedException) it).problem().next().inWords(Operator.unknown()))
+        .asString()
+        .contains("--keep runc");
   }
 
   private Sites sites(String variables) throws IOException {
