@@ -212,8 +212,8 @@ public final class NodeTies {
       return Optional.of(lower).filter(name -> !name.matches("localhost(\\..*)?"));
     }
     try {
-      InetAddress literal = InetAddress.ofLiteral(lower);
-      return Optional.of(literal.getHostAddress()).filter(_ -> !literal.isLoopbackAddress());
+      return Optional.of(InetAddress.ofLiteral(lower).getHostAddress())
+          .filter(literal -> !literal.matches("127\\..*|(0:){7}1"));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
