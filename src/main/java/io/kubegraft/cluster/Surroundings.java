@@ -29,11 +29,18 @@ public record Surroundings(
     falseMembers = List.copyOf(falseMembers);
   }
 
-  /// @param images of the Deployment and of its pods: more than one during a rollout
+  /// @param images of the Deployments and of their pods: more than one during a rollout
   /// @param manager who would put its own image back, such as `Helm`
-  public record Dns(List<String> images, Optional<String> manager) {
+  /// @param isDual whether it has the second Deployment of Kubespray's `dns_mode: coredns_dual`
+  /// @param isAlwaysPulled whether its pods have `imagePullPolicy: Always`
+  public record Dns(
+      List<String> images, Optional<String> manager, boolean isDual, boolean isAlwaysPulled) {
     public Dns {
       images = List.copyOf(images);
+    }
+
+    public Dns(List<String> images, Optional<String> manager) {
+      this(images, manager, false, false);
     }
   }
 

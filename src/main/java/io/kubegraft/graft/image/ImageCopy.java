@@ -44,6 +44,9 @@ public final class ImageCopy implements Work {
 
   private Map<String, StoredImage> there = Map.of();
 
+  /// What an upgrade has pinned on the donor is pinned here, too.
+  private List<String> pinned = List.of();
+
   /// Why the donor can't be asked, if it can't.
   private Optional<String> silence = Optional.empty();
 
@@ -72,12 +75,14 @@ public final class ImageCopy implements Work {
   public boolean check() {
     lent = lent();
     there = to.images();
-    return missing().isEmpty();
+    return missing().isEmpty() && to.unpinned(pinned).isEmpty();
   }
 
   private Map<String, StoredImage> lent() {
     try {
-      return from.images();
+      Map<String, StoredImage> all = from.images();
+      pinned = from.pinned(ImageStore.toPin(action.images()));
+      return all;
     } catch (RemoteException e) {
       if (e.kind() == RemoteException.Kind.INTERRUPTED) {
         throw e;
@@ -119,6 +124,7 @@ public final class ImageCopy implements Work {
     troubles.putAll(transfer.copy(wanted));
     Map<String, String> lacking = pull(troubles, progress);
     requireNeeded(troubles, lacking);
+    to.unpinned(pinned).stream().filter(image -> !lacking.containsKey(image)).forEach(to::pin);
     return inWords(missing, transfer.bytes(), troubles, lacking);
   }
 

@@ -6,6 +6,7 @@ import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,9 @@ record ImageStore(Host host, String platform) {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String CTR = "ctr -n k8s.io images ";
 
+  /// Label of the images that kubegraft has pinned.
+  private static final String PINNED = "io.kubegraft.pinned";
+
   /// By name. ctr ends badly where it can't tell of one of them, and tells of all others.
   Map<String, StoredImage> images() {
     Output output = host.run(Script.of("list images").text() + CTR + "check", LIMIT);
@@ -22,6 +26,41 @@ record ImageStore(Host host, String platform) {
       throw output.failure(host.name());
     }
     return StoredImage.byName(output.stdout());
+  }
+
+  /// Of these images those that are worth a pin. They may lie unused for long, and a kubelet that
+  /// is short of disk space deletes such images first; no registry may have them.
+  static List<String> toPin(List<String> images) {
+    return images.stream()
+        .filter(image -> image.matches(".*/(kube-proxy|coredns):[^/@]+"))
+        .toList();
+  }
+
+  /// Of these, by kubegraft.
+  List<String> pinned(List<String> images) {
+    return images.isEmpty()
+        ? images
+        : host.must(
+                Script.of("list pinned images").text()
+                    + CTR
+                    + "ls -q "
+                    + Shell.quote("labels.\"" + PINNED + "\""),
+                LIMIT)
+            .lines()
+            .filter(images::contains)
+            .toList();
+  }
+
+  List<String> unpinned(List<String> images) {
+    List<String> pinned = pinned(images);
+    return images.stream().filter(image -> !pinned.contains(image)).toList();
+  }
+
+  /// The version that was pinned before it is set free.
+  void pin(String image) {
+    host.must(
+        Script.of("pin an image", "graft/image/pin.sh").with("image", image).with("mark", PINNED),
+        LIMIT);
   }
 
   /// The beginning of a script that prints images as an archive; their names follow.

@@ -48,7 +48,12 @@ public final class ReleaseSending implements Work {
 
   @Override
   public boolean check() {
-    return programs.missing().isEmpty() && missingImages().isEmpty();
+    return programs.missing().isEmpty() && missingImages().isEmpty() && unpinned().isEmpty();
+  }
+
+  private List<String> unpinned() {
+    return images.unpinned(
+        ImageStore.toPin(action.files().stream().flatMap(file -> file.image().stream()).toList()));
   }
 
   private List<ReleasedFile> missingImages() {
@@ -83,6 +88,7 @@ public final class ReleaseSending implements Work {
       name(file);
       done += file.bytes();
     }
+    unpinned().forEach(images::pin);
     return Sizes.inWords(total);
   }
 

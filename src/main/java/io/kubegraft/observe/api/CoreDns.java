@@ -14,10 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The Deployment kube-system/coredns, as kubeadm and Kubespray make it: CoreDNS is its first
-/// container.
+/// container. With `dns_mode: coredns_dual` Kubespray makes a second one like it.
 public final class CoreDns {
-  private static final String NAME = "coredns";
-
   /// What those who manage objects leave on them, as a label or annotation.
   private static final Map<String, String> MANAGERS =
       Map.of(
@@ -29,36 +27,61 @@ public final class CoreDns {
   private final KubernetesClient once;
   private final Writes writes;
   private final Patches patches;
+  private final String name;
 
   /// @param once for one try of a write
   CoreDns(KubernetesClient client, KubernetesClient once, Writes writes, Patches patches) {
+    this(client, once, writes, patches, "coredns");
+  }
+
+  private CoreDns(
+      KubernetesClient client, KubernetesClient once, Writes writes, Patches patches, String name) {
+    this.name = name;
     this.client = client;
     this.once = once;
     this.writes = writes;
     this.patches = patches;
   }
 
-  private static Resource<Deployment> in(KubernetesClient client) {
-    return client.apps().deployments().inNamespace("kube-system").withName(NAME);
+  private Resource<Deployment> in(KubernetesClient client) {
+    return client.apps().deployments().inNamespace("kube-system").withName(name);
+  }
+
+  /// This one, and the second one if there is one.
+  public List<CoreDns> all() {
+    CoreDns second = new CoreDns(client, once, writes, patches, name + "-secondary");
+    return second.in(client).get() == null ? List.of(this) : List.of(this, second);
   }
 
   Optional<Surroundings.Dns> read() {
-    return Optional.ofNullable(in(client).get())
-        .map(it ->
-            new Surroundings.Dns(
-                Stream.concat(
+    if (in(client).get() == null) {
+      return Optional.empty();
+    }
+    List<Deployment> all = all().stream().map(each -> each.in(client).require()).toList();
+    return Optional.of(
+        new Surroundings.Dns(
+            all.stream()
+                .flatMap(it ->
+                    Stream.concat(
                         Stream.of(image(it)),
-                        pods(it).stream().map(pod -> FromApi.image(pod.getSpec())))
-                    .distinct()
-                    .sorted()
-                    .toList(),
-                MANAGERS.entrySet().stream()
-                    .filter(mark ->
-                        it.getMetadata().getAnnotations().containsKey(mark.getKey())
-                            || it.getMetadata().getLabels().containsKey(mark.getKey()))
-                    .map(Map.Entry::getValue)
-                    .sorted()
-                    .findFirst()));
+                        pods(it).stream().map(pod -> FromApi.image(pod.getSpec()))))
+                .distinct()
+                .sorted()
+                .toList(),
+            all.stream().flatMap(CoreDns::managers).sorted().findFirst(),
+            all.size() > 1,
+            all.stream()
+                .flatMap(
+                    it -> it.getSpec().getTemplate().getSpec().getContainers().stream().limit(1))
+                .anyMatch(container -> "Always".equals(container.getImagePullPolicy()))));
+  }
+
+  private static Stream<String> managers(Deployment deployment) {
+    return MANAGERS.entrySet().stream()
+        .filter(mark ->
+            deployment.getMetadata().getAnnotations().containsKey(mark.getKey())
+                || deployment.getMetadata().getLabels().containsKey(mark.getKey()))
+        .map(Map.Entry::getValue);
   }
 
   /// Those that run or will. Others may have the same labels, such as node-local caches.
@@ -74,7 +97,8 @@ public final class CoreDns {
         .filter(pod -> !List.of("Failed", "Succeeded").contains(pod.getStatus().getPhase()))
         .filter(pod ->
             pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(by -> by.getName().matches(NAME + "-[a-z0-9]+")))
+                .anyMatch(
+                    by -> by.getName().matches(deployment.getMetadata().getName() + "-[a-z0-9]+")))
         .toList();
   }
 
@@ -84,8 +108,8 @@ public final class CoreDns {
 
   public void setImage(String image) {
     writes.to(
-        "Deployment kube-system/" + NAME,
-        Next.kubectl("-n kube-system get deployment " + NAME + " -o yaml"),
+        "Deployment kube-system/" + name,
+        Next.kubectl("-n kube-system get deployment " + name + " -o yaml"),
         () -> patches.image(in(once), image(in(client).require()), image));
   }
 
@@ -110,7 +134,7 @@ public final class CoreDns {
     Deployment deployment = in(client).require();
     DeploymentStatus status = deployment.getStatus();
     if (!image(deployment).equals(image)) {
-      return Optional.of("Deployment " + NAME + " has the image " + image(deployment));
+      return Optional.of("Deployment " + name + " has the image " + image(deployment));
     }
     int needed = Math.min(ready, number(deployment.getSpec().getReplicas()));
     int others = number(status.getReplicas()) - number(status.getUpdatedReplicas());
@@ -121,7 +145,7 @@ public final class CoreDns {
         ? Optional.empty()
         : Optional.of(
             "%s: %d pods are ready (%d needed), %d have another image"
-                .formatted(NAME, available, needed, others));
+                .formatted(name, available, needed, others));
   }
 
   private static int number(Integer value) {

@@ -101,7 +101,8 @@ record CompanionSteps(
                             source(pass, change.file()),
                             change.before()),
                         new Disruption.Restarts("the pods of CoreDNS", "their nodes"),
-                        "old pods answer until new ones are ready",
+                        "old pods answer until new ones are ready"
+                            + (change.isDual() ? "; Deployment coredns-secondary follows" : ""),
                         before)))
         .orElse(before);
   }

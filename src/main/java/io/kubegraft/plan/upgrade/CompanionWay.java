@@ -54,7 +54,7 @@ public final class CompanionWay {
 
   /// @param repository of its images
   /// @param before the oldest image that runs
-  public record DnsChange(CompanionFile file, String repository, String before) {}
+  public record DnsChange(CompanionFile file, String repository, String before, boolean isDual) {}
 
   private record Turn(Version pass, String host) {}
 
@@ -226,7 +226,10 @@ public final class CompanionWay {
                     .formatted(last.minor(), other.get().file().version(), to, notFetched())));
         return;
       }
-      dns.put(last, new DnsChange(file, oldest.getValue().group(1), oldest.getValue().group()));
+      dns.put(
+          last,
+          new DnsChange(
+              file, oldest.getValue().group(1), oldest.getValue().group(), running.isDual()));
       hosts.all().stream().filter(hosts::isReached).forEach(host -> need(last, host, file));
     }
   }

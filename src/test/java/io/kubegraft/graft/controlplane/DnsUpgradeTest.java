@@ -3,11 +3,13 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.CompanionAction;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +55,45 @@ class DnsUpgradeTest extends AgainstFakeApi {
     upgrade.act((_, _, _) -> {});
 
     assertThat(upgrade.check()).isTrue();
+    assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.14.6");
+  }
+
+  /// @param updated how many of its two pods ever get its image
+  private static void second(int updated) {
+    fake.put(
+        DEPLOYMENT + "-secondary",
+        """
+        {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns-secondary"},
+         "spec": {"replicas": 2, "selector": {"matchLabels": {"k8s-app": "kube-dns-secondary"}},
+                  "template": {"spec": {"containers": [{"image": "%s", "imagePullPolicy": "Always"}]}}},
+         "status": {"replicas": 2, "updatedReplicas": %d, "availableReplicas": 2}}
+        """
+            .formatted(OLD, updated));
+  }
+
+  @Test
+  void kubespraysSecondDeploymentGoesAlongAlsoAfterTheFirstIsDone() {
+    DnsUpgrade upgrade = upgrade(2);
+    upgrade.act((_, _, _) -> {});
+    second(2);
+    assertThat(api.surroundings().dns())
+        .contains(new Surroundings.Dns(List.of(OLD, NEW), Optional.empty(), true, true));
+    assertThat(upgrade.check()).isFalse();
+
+    upgrade.act((_, _, _) -> {});
+
+    assertThat(fake.get(DEPLOYMENT + "-secondary").toString()).contains(NEW);
+  }
+
+  @Test
+  void whereOnlyTheSecondFailsOnlyThatOneGoesBack() {
+    second(1);
+
+    assertThatThrownBy(() -> upgrade(2).act((_, _, _) -> {}))
+        .hasMessageContaining("did not get ready: coredns-secondary");
+
+    assertThat(fake.get(DEPLOYMENT + "-secondary").toString()).contains(OLD);
+    assertThat(fake.get(DEPLOYMENT).toString()).contains(NEW);
     assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.14.6");
   }
 

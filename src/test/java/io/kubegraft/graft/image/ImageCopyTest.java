@@ -120,6 +120,19 @@ class ImageCopyTest {
     assertThat(newcomer.text("/var/lib/ctr/pulls")).isEmpty();
   }
 
+  @Test
+  void anImageIsPinnedWhereAnUpgradeHasPinnedTheDonors() {
+    done(copy());
+    assertThat(newcomer.has("/var/lib/ctr/labels")).isFalse();
+    donor.file("/var/lib/ctr/labels", PROXY + " io.kubegraft.pinned=true\n");
+
+    done(copy());
+
+    assertThat(newcomer.text("/var/lib/ctr/labels"))
+        .contains(PROXY + " io.cri-containerd.pinned=pinned");
+    assertThat(copy().check()).isTrue();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"1.7", "2.2"})
   void bothEndsAreGivenTheHostsPlatformAndDoItThemselves(String version) {

@@ -88,6 +88,27 @@ class ReleaseSendingTest {
   }
 
   @Test
+  void theNewKubeProxyIsPinnedAlsoIfItIsThereAndOnlyOurOldPinOfItGoes() {
+    String old = IMAGE.replace("36.3", "35.4");
+    String others = IMAGE.replace("36.3", "34.1");
+    String dns = "registry.example.org/coredns:v1.12.4";
+    String pin = " io.cri-containerd.pinned=pinned";
+    String mark = " io.kubegraft.pinned=true";
+    sending().act((_, _, _) -> {});
+    first.file(
+        "/var/lib/ctr/table", first.text("/var/lib/ctr/table") + old + " sha256:0 complete true\n");
+    first.file(
+        "/var/lib/ctr/labels",
+        String.join("\n", old + pin, old + mark, others + pin, dns + pin, dns + mark, ""));
+    assertThat(sending().check()).isFalse();
+
+    sending().act((_, _, _) -> {});
+
+    assertThat(first.text("/var/lib/ctr/labels").lines().filter(line -> line.endsWith(pin)))
+        .containsExactlyInAnyOrder(IMAGE + pin, others + pin, dns + pin);
+  }
+
+  @Test
   void aFileThatHasChangedSinceItWasFetchedIsNeverSent() throws IOException {
     Files.writeString(release.resolve("kubelet"), "another kubelet");
 
