@@ -90,7 +90,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
     second(1);
 
     assertThatThrownBy(() -> upgrade(2).act((_, _, _) -> {}))
-        .hasMessageContaining("did not get ready: coredns-secondary");
+        .hasMessageContainingAll("did not get ready", "coredns-secondary: 2 pods are ready");
 
     assertThat(fake.get(DEPLOYMENT + "-secondary").toString()).contains(OLD);
     assertThat(fake.get(DEPLOYMENT).toString()).contains(NEW);
