@@ -47,11 +47,14 @@ final class CommandLineText {
 
   /// The command with the options that say what is planned, to be advised again. Inventory, login
   /// and `--limit` are for an {@link Operator} to add.
-  static String planned(CommandSpec command) {
+  ///
+  /// @param without names of options that are left out as well
+  static String planned(CommandSpec command, String... without) {
     return words(
             command.commandLine().getParseResult(),
             option ->
                 !option.longestName().equals("--limit")
+                    && !List.of(without).contains(option.longestName())
                     && Stream.of(
                             SourceOptions.class,
                             SshOptions.class,

@@ -49,6 +49,7 @@ import picocli.CommandLine.Command;
       "5:partly done: some hosts are done, others failed or were left out. plan:"
           + " some hosts are left out",
       "6:failed: no host is done",
+      "7:stopped by --until or --pause; nothing has failed",
       "130:Ctrl-C: the current steps were finished and no others were started; a"
           + " second Ctrl-C stops the current steps, too",
       "129, 143:the same, when the terminal was closed, or for SIGTERM"

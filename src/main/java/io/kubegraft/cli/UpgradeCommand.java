@@ -3,12 +3,17 @@ package io.kubegraft.cli;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.upgrade.ReleaseCache;
 import io.kubegraft.operation.upgrade.UpgradeCluster;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Stops;
+import io.kubegraft.view.plan.PlanSummary;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +42,7 @@ import picocli.CommandLine.Spec;
       "4:refused: nothing was changed",
       "5:some nodes are upgraded, others failed or were left out",
       "6:no node is upgraded",
+      "7:stopped by --until or --pause; nothing has failed",
       "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
@@ -53,7 +59,8 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
       names = "--to",
       required = true,
       paramLabel = "VERSION",
-      description = "For example 1.36, which is the newest 1.36, or 1.36.3.")
+      description =
+          "For example 1.36.3, or 1.36: the newest 1.36, or the one with which this upgrade began.")
   private String version = "";
 
   @Option(
@@ -89,6 +96,20 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
           "Run this here before anything is changed, after each version's control planes, and after"
               + " each node or group of nodes: COMMAND VERSION NODE…; continue only if it succeeds.")
   private Optional<String> check = Optional.empty();
+
+  @Option(
+      names = "--pause",
+      description =
+          "Ask before each further version on the way, also with --yes. Needs a terminal.")
+  private boolean pause;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description =
+          "Begin nothing that is expected to end later: 06:00, 2027-01-31T06:00+01:00, or 1h30m from"
+              + " now. A node that was begun is finished.")
+  private Optional<String> until = Optional.empty();
 
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
@@ -129,11 +150,26 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     UpgradeRequest wanted = wanted();
+    Stops stops = stops();
     Inventory inventory = sources.read();
     return new Request(
         inventory,
         ssh,
-        new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty())));
+        new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty()), stops));
+  }
+
+  private Stops stops() {
+    return new Stops(
+        Optional.of(Next.kubegraft(CommandLineText.planned(spec, "--pause"))).filter(_ -> pause),
+        until.map(text -> EndTime.of(text, ZonedDateTime.now(ZoneId.systemDefault()))),
+        this::goesOn);
+  }
+
+  /// With the patch release of this plan, whatever is published until then.
+  private Next goesOn(Plan plan) {
+    String to = PlanSummary.of(plan).kubernetes().map(it -> it.substring(1)).orElse(version);
+    return Next.kubegraft(CommandLineText.planned(spec, "--to", "--until") + " --to " + to)
+        .as(until.isPresent() ? "continues; add --until for the next window" : "continues");
   }
 
   private UpgradeRequest wanted() {
@@ -152,7 +188,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
         limit.map(pattern -> Inventories.select(sources.read(), "--limit", List.of(pattern))),
         places(),
         check,
-        false,
+        pause,
         draining.eviction(),
         acceptPending,
         Set.copyOf(acceptedDaemonSets),

@@ -10,6 +10,7 @@ public enum Ending {
   PARTIAL("partly done"),
   FAILED("failed"),
   INTERRUPTED("interrupted"),
+  STOPPED("stopped"),
   RUNNING("running"),
   /// Its process is gone and has not written how it ended.
   CUT_OFF("cut off"),

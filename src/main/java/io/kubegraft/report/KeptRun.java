@@ -94,7 +94,7 @@ public record KeptRun(
   String next() {
     return switch (ending) {
       case DONE, RUNNING -> "";
-      case PARTIAL, FAILED, INTERRUPTED, CUT_OFF, NOTHING ->
+      case PARTIAL, FAILED, INTERRUPTED, STOPPED, CUT_OFF, NOTHING ->
           proof.has("next")
               ? proof.path("next").asText()
               : setting.map(RunContext::again).orElse("kubegraft apply");

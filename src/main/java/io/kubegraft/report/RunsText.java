@@ -46,7 +46,7 @@ public final class RunsText {
   private static String painted(Ending ending, String text, Look look) {
     return switch (ending) {
       case DONE, RUNNING, NOTHING -> text;
-      case PARTIAL, INTERRUPTED -> look.yellow(text);
+      case PARTIAL, INTERRUPTED, STOPPED -> look.yellow(text);
       case FAILED, CUT_OFF -> look.red(text);
     };
   }

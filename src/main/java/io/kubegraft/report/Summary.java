@@ -70,7 +70,7 @@ final class Summary {
   private void facts() {
     fact(
         switch (run.ending()) {
-          case DONE, PARTIAL, FAILED, INTERRUPTED, NOTHING -> "Took";
+          case DONE, PARTIAL, FAILED, INTERRUPTED, STOPPED, NOTHING -> "Took";
           case RUNNING -> "Running for";
           case CUT_OFF -> "Cut off after";
         },

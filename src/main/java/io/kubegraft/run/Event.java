@@ -64,6 +64,8 @@ public sealed interface Event {
     DONE,
     PARTIAL,
     FAILED,
-    INTERRUPTED
+    INTERRUPTED,
+    /// In order, where the operator wanted it to: nothing has failed.
+    STOPPED
   }
 }

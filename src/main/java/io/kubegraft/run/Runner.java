@@ -111,11 +111,11 @@ public final class Runner {
   ///
   /// @return the hosts and how each ended
   public Map<String, HostEnd> run(Plan plan) {
-    return run(plan, Executors.newVirtualThreadPerTaskExecutor());
+    return run(plan, Brake.NONE, Executors.newVirtualThreadPerTaskExecutor());
   }
 
   /// @param threads gets each step, in the order of the plan, and is closed at the end
-  public Map<String, HostEnd> run(Plan plan, ExecutorService threads) {
+  public Map<String, HostEnd> run(Plan plan, Brake brake, ExecutorService threads) {
     Map<String, Handle> handles = new LinkedHashMap<>();
     plan.steps().forEach(step -> handles.put(step.id(), new Handle(step, handles.size())));
     Map<String, Future<?>> futures = new HashMap<>();
@@ -125,7 +125,7 @@ public final class Runner {
           futures.put(
               id,
               threads.submit(() -> {
-                carryOut(handle, handles, reports);
+                carryOut(handle, handles, brake, reports);
                 return null;
               })));
       for (Future<?> future : futures.values()) {
@@ -153,6 +153,9 @@ public final class Runner {
     if (handles.stream().anyMatch(h -> h.state == State.SKIPPED)) {
       return HostEnd.INTERRUPTED;
     }
+    if (handles.stream().anyMatch(h -> h.state == State.STOPPED)) {
+      return HostEnd.STOPPED;
+    }
     return handles.stream().allMatch(h -> h.state == State.DONE)
         ? HostEnd.GRAFTED
         : HostEnd.HELD_UP;
@@ -164,10 +167,12 @@ public final class Runner {
     FAILED,
     /// A step of another host failed that one of its own waits for.
     HELD_UP,
-    INTERRUPTED
+    INTERRUPTED,
+    STOPPED
   }
 
-  private void carryOut(Handle handle, Map<String, Handle> handles, ProgressReports reports)
+  private void carryOut(
+      Handle handle, Map<String, Handle> handles, Brake brake, ProgressReports reports)
       throws InterruptedException {
     try {
       for (String id : handle.step.after()) {
@@ -185,13 +190,14 @@ public final class Runner {
       // The lane first: whoever waits for it takes no fork from others, and whether the run still
       // goes on is asked when all waiting is over.
       lanes.through(
-          handle.step, handle.place, () -> stopping, () -> performOrSkip(handle, reports));
+          handle.step, handle.place, () -> stopping, () -> performOrSkip(handle, brake, reports));
     } finally {
       handle.ended.countDown();
     }
   }
 
-  private void performOrSkip(Handle handle, ProgressReports reports) throws InterruptedException {
+  private void performOrSkip(Handle handle, Brake brake, ProgressReports reports)
+      throws InterruptedException {
     forks.acquire();
     try {
       if (stopping) {
@@ -201,9 +207,13 @@ public final class Runner {
         if (why.isPresent()) {
           skip(handle, why.get());
         } else {
-          perform(handle, reports);
+          whileWaiting(() -> brake.before(handle.step))
+              .ifPresentOrElse(
+                  because -> leave(handle, State.STOPPED, because), () -> perform(handle, reports));
         }
       }
+    } catch (BrokenOffException e) {
+      skip(handle, INTERRUPTED);
     } finally {
       forks.release();
     }
@@ -219,7 +229,7 @@ public final class Runner {
     switch (before.state) {
       case FAILED -> leave(handle, State.HELD_UP, before.step.id() + " failed");
       case HELD_UP -> leave(handle, State.HELD_UP, before.because);
-      case SKIPPED -> leave(handle, State.SKIPPED, before.because);
+      case SKIPPED, STOPPED -> leave(handle, before.state, before.because);
       case WAITING, DONE -> throw new IllegalStateException(before.step.id() + " has not ended");
     }
   }
@@ -305,12 +315,13 @@ public final class Runner {
   }
 
   private String act(Work work, Work.Progress progress) {
-    if (!work.onlyWaits()) {
-      return work.act(progress);
-    }
+    return work.onlyWaits() ? whileWaiting(() -> work.act(progress)) : work.act(progress);
+  }
+
+  private <T> T whileWaiting(Supplier<T> wait) {
     startWaiting();
     try {
-      return work.act(progress);
+      return wait.get();
     } catch (RuntimeException e) {
       if (stopping) {
         throw new BrokenOffException();
@@ -381,7 +392,9 @@ public final class Runner {
     /// Not tried, because a step before it failed.
     HELD_UP,
     /// Not tried, because the run was to end.
-    SKIPPED
+    SKIPPED,
+    /// Not tried, because of the {@link Brake}.
+    STOPPED
   }
 
   /// One step under way. `state` and `because` are written before `ended` opens and read after.

@@ -58,6 +58,7 @@ public final class Change {
 
   /// @param opening opens the session, and first does what it is given
   public int carryOut(Function<Runnable, Session> opening) {
+    Pauses.demandSomebody(operation.stops(), output.format());
     // Nobody shall confirm a plan that can't be carried out for want of a place to keep it in.
     Path root = RunFolder.root(System.getenv());
     try (Browser browser = options.browser(root);
@@ -151,12 +152,18 @@ public final class Change {
       Optional<Watch> watch = Watching.begin(session, plan, current.state());
       Event.RunResult result;
       try (LiveProbes probes = new LiveProbes(session.cluster(), session.forks())) {
-        result = run.carryOut(plan, past, means(session, current, probes, lock, watch));
+        result =
+            run.carryOut(
+                plan, past, means(session, current, probes, lock, watch), operation.stops());
       } finally {
         watch.ifPresent(Watch::close);
       }
+      Next goesOn =
+          result.outcome() == Event.Outcome.STOPPED
+              ? operation.stops().goesOn().apply(plan)
+              : Next.apply();
       return run.end(
-          result, run.prove(session, result, watch.map(Watch::felt)), operator, lock::lost);
+          result, run.prove(session, result, watch.map(Watch::felt), goesOn), operator, lock::lost);
     }
   }
 

@@ -24,6 +24,9 @@ public final class ExitCode {
   /// No host is done.
   public static final int FAILED = 6;
 
+  /// `--until` or `--pause` has ended the run in order. Nothing has failed.
+  public static final int STOPPED = 7;
+
   /// Ctrl-C.
   public static final int INTERRUPTED = 130;
 

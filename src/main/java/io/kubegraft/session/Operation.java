@@ -36,6 +36,10 @@ public interface Operation<F> {
     return false;
   }
 
+  default Stops stops() {
+    return Stops.NONE;
+  }
+
   /// The command that shows the plan and does nothing.
   default Next planCommand() {
     return Next.applyWith("--plan");

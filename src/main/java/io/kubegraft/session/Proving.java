@@ -38,13 +38,13 @@ final class Proving {
   }
 
   /// @param felt if the run touched control planes or etcd
-  Proof prove(RunLog log, Event.RunResult result, Optional<Availability> felt) {
+  Proof prove(RunLog log, Event.RunResult result, Optional<Availability> felt, Next goesOn) {
     Set<String> newNodes =
         result.grafted().stream()
             .flatMap(name -> session.spec().host(name).stream())
             .map(HostSpec::nodeName)
             .collect(Collectors.toSet());
-    Next next = result.outcome() == Event.Outcome.DONE ? Next.none() : Next.apply();
+    Next next = result.outcome() == Event.Outcome.DONE ? Next.none() : goesOn;
     Optional<ControlPlaneProof> controlPlaneProof =
         felt.map(it -> controlPlaneProof(Optional.of(it)));
     return proof(log, result, newNodes, controlPlaneProof, next);

@@ -9,12 +9,14 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.run.Brake;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Forecast;
 import io.kubegraft.run.Lanes;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.run.Runner;
+import io.kubegraft.run.TimeWindow;
 import io.kubegraft.run.Watch;
 import io.kubegraft.view.cluster.Proof;
 import io.kubegraft.view.cluster.ProofText;
@@ -26,9 +28,11 @@ import io.kubegraft.view.text.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -79,15 +83,23 @@ public final class RecordedRun implements AutoCloseable {
     before.ifPresent(drawn -> reporting.begin(spec, drawn, plan));
   }
 
-  public Event.RunResult carryOut(Plan plan, PastTimes past, Means means) {
+  public Event.RunResult carryOut(Plan plan, PastTimes past, Means means, Stops stops) {
     Instant begin = Instant.now();
     Optional<Watch> watch = means.watch();
     watch.ifPresent(open -> open.tell(journal::felt));
     Forecast forecast = new Forecast(plan, past);
+    Optional<TimeWindow> window =
+        stops
+            .until()
+            .map(end -> new TimeWindow(plan, past, end.toInstant(), InstantSource.system()));
     try (Progress view =
         Views.choose(
             output.format(), System.getenv(), operator, Forecasts.gauges(forecast, watch))) {
-      Consumer<Event> watching = event -> watch.ifPresent(open -> open.accept(event));
+      Consumer<Event> watching =
+          event -> {
+            watch.ifPresent(open -> open.accept(event));
+            window.ifPresent(open -> open.accept(event));
+          };
       Consumer<Event> events =
           journal.andThen(log).andThen(watching).andThen(forecast).andThen(view);
       Supplier<Optional<String>> inTheWay = () -> journal.trouble().or(means.inTheWay());
@@ -95,7 +107,10 @@ public final class RecordedRun implements AutoCloseable {
           new Runner(means.works(), means.lanes(), means.forks(), inTheWay, means.guard(), events);
       interruption.stops(runner, view::say);
       events.accept(new Event.RunStarted(begin, id(), plan));
-      Map<String, Runner.HostEnd> ends = runner.run(plan);
+      Brake brake =
+          step -> window.flatMap(open -> open.before(step)).or(() -> new Pauses(view).before(step));
+      Map<String, Runner.HostEnd> ends =
+          runner.run(plan, brake, Executors.newVirtualThreadPerTaskExecutor());
       Duration took = Duration.between(begin, Instant.now());
       Event.RunResult result = Results.of(ends, plan, log.undone(), means.fleet().opened(), took);
       events.accept(new Event.RunFinished(Instant.now(), result));
@@ -104,8 +119,10 @@ public final class RecordedRun implements AutoCloseable {
   }
 
   /// Reads the cluster once more.
-  Proof prove(Session session, Event.RunResult result, Optional<Availability> felt) {
-    return new Proving(session).prove(log, result, felt);
+  ///
+  /// @param goesOn if something is left to do
+  Proof prove(Session session, Event.RunResult result, Optional<Availability> felt, Next goesOn) {
+    return new Proving(session).prove(log, result, felt, goesOn);
   }
 
   /// The same for a cluster that was down when the run began, and may still be.

@@ -59,6 +59,8 @@ public final class Results {
     Event.Outcome outcome;
     if (ends.containsValue(HostEnd.INTERRUPTED)) {
       outcome = Event.Outcome.INTERRUPTED;
+    } else if (ends.containsValue(HostEnd.STOPPED) && failed.isEmpty()) {
+      outcome = Event.Outcome.STOPPED;
     } else if (ends.values().stream().allMatch(end -> end == HostEnd.GRAFTED)
         && plan.leftOut().isEmpty()) {
       outcome = Event.Outcome.DONE;
@@ -115,6 +117,7 @@ public final class Results {
       case DONE -> ExitCode.OK;
       case PARTIAL -> ExitCode.PARTIAL;
       case FAILED -> ExitCode.FAILED;
+      case STOPPED -> ExitCode.STOPPED;
       case INTERRUPTED ->
           result.grafted().isEmpty() && result.removed().isEmpty()
               ? ExitCode.FAILED
@@ -128,6 +131,7 @@ public final class Results {
       case PARTIAL -> ExitCode.PARTIAL;
       case FAILED -> ExitCode.FAILED;
       case INTERRUPTED -> ExitCode.INTERRUPTED;
+      case STOPPED -> ExitCode.STOPPED;
     };
   }
 }

@@ -92,6 +92,23 @@ class RefusedInputTest {
     assertThat(door.knocks()).isPositive();
   }
 
+  @Test
+  void aPauseThatNobodyCouldAnswerIsRefusedBeforeAnythingIsConnectedTo() {
+    Cli ran = run("upgrade", "--to", "1.37", "--pause", "--yes", "-o", "json");
+
+    assertThat(ran.exit()).as(ran.err()).isEqualTo(ExitCode.REFUSED);
+    assertThat(ran.complaint()).contains("--pause asks", "kubegraft upgrade --to 1.37 -i ");
+    assertThat(door.knocks()).isZero();
+  }
+
+  @Test
+  void aWindowThatHasClosedIsRefusedBeforeAnythingIsConnectedTo() {
+    Cli ran = run("upgrade", "--to", "1.37", "--until", "2020-01-01T06:00", "--yes");
+
+    assertThat(ran.exit()).as(ran.err()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(door.knocks()).isZero();
+  }
+
   static Stream<Arguments> inventories() {
     return Stream.of(
         Arguments.of("group_vars/k8s_cluster.yml", "a: 1\na: 2\n", "k8s_cluster.yml:2"),

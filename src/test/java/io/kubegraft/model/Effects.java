@@ -309,11 +309,12 @@ final class Effects {
     return switch (action) {
       case UpgradeAction.SendRelease _,
           UpgradeAction.CopyRelease _,
-          UpgradeAction.Check _,
           UpgradeAction.Pause _,
-          UpgradeAction.Rollout _,
           CompanionAction.Runc _ ->
           List.of(Effects::nothing);
+      case UpgradeAction.Rollout _ -> List.of(() -> cluster.rolling = false);
+      case UpgradeAction.Check check ->
+          List.of(() -> cluster.checked = Optional.of(check.version()));
       case CompanionAction.Dns dns -> List.of(() -> cluster.dns = dns.source());
       case UpgradeAction.EndV2 _ ->
           List.of(() -> {
@@ -335,6 +336,7 @@ final class Effects {
                 if (cluster.machines(Machine::isControlPlane).stream()
                     .allMatch(it -> it.server.equals(plane.version()))) {
                   cluster.kubeProxy = plane.version();
+                  cluster.rolling = true;
                 }
               });
       case UpgradeAction.Cordon _ ->

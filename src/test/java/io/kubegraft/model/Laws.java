@@ -6,10 +6,13 @@ import io.kubegraft.model.ModelCluster.Member;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.release.Minor;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +77,26 @@ final class Laws {
 
   private static int minor(String version) {
     return Minor.in(version).orElseThrow().minor();
+  }
+
+  /// Before a step of an upgrade: the operator's check has passed in this run, with the version
+  /// that runs, and a pass waits for the rollout of the last one.
+  static void mayGoOn(ModelCluster cluster, Step step) {
+    if (step.action() instanceof UpgradeAction.SendRelease) {
+      assertThat(cluster.rolling).as("kube-proxy is rolled out before the next pass").isFalse();
+    }
+    if (cluster.checks
+        && (step.action() instanceof UpgradeAction.SendRelease
+            || step.action() instanceof UpgradeAction.Cordon
+            || step.action() instanceof UpgradeAction.Kubelet
+            || step.action() instanceof CompanionAction.Member)) {
+      assertThat(cluster.checked)
+          .as("checked before %s", step.id())
+          .isEqualTo(
+              cluster.machines(Machine::isControlPlane).stream()
+                  .map(host -> host.server)
+                  .min(Comparator.naturalOrder()));
+    }
   }
 
   /// The model does one step at a time. A real run does several, so two that take a server or a

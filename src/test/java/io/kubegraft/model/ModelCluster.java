@@ -47,6 +47,14 @@ final class ModelCluster {
 
   int snapshots;
 
+  /// Whether the operator has a check, and with which version of the API servers it passed last.
+  boolean checks;
+
+  Optional<String> checked = Optional.empty();
+
+  /// Whether pods of kube-proxy are being replaced.
+  boolean rolling;
+
   /// One of etcd's list.
   static final class Member {
     final String id;

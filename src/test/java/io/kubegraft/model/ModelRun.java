@@ -13,13 +13,17 @@ import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.run.Brake;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Guard;
 import io.kubegraft.run.Lanes;
 import io.kubegraft.run.LiveVitals;
+import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.Runner;
+import io.kubegraft.run.TimeWindow;
 import io.kubegraft.time.TestClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +53,7 @@ final class ModelRun implements Guard.Vitals {
   private int killedAt = Integer.MAX_VALUE;
   private int diesAt = Integer.MAX_VALUE;
   private Runnable death = () -> {};
+  private Brake brake = Brake.NONE;
 
   /// @param state that the plan was made for; empty for a recovery, which has no API and no guard
   /// @param log gets a line for all that happens
@@ -72,6 +77,16 @@ final class ModelRun implements Guard.Vitals {
     killedAt = change;
   }
 
+  /// `--until`, where each change takes a minute: longer than is expected of any step.
+  void until(int minutes) {
+    brake =
+        new TimeWindow(
+            plan,
+            PastTimes.none(),
+            Instant.EPOCH.plus(Duration.ofMinutes(minutes)),
+            () -> Instant.EPOCH.plus(Duration.ofMinutes(changes)));
+  }
+
   void at(int change, Runnable happening) {
     diesAt = change;
     death = happening;
@@ -80,6 +95,9 @@ final class ModelRun implements Guard.Vitals {
   /// @return whether every step was done
   boolean carryOut(Random random) {
     Laws.neverTwoDisruptionsAtOnce(plan, cluster);
+    // A run knows nothing of the one before, whose rollout its first control plane waits for.
+    cluster.checked = Optional.empty();
+    cluster.rolling = false;
     Consumer<Step> guard = coordinator.isPresent() ? new Guard(this, new TestClock()) : _ -> {};
     Runner runner =
         new Runner(
@@ -93,6 +111,7 @@ final class ModelRun implements Guard.Vitals {
       return runner
           .run(
               new Plan(shuffled(random), List.of(), List.of(), List.of(), plan.opens()),
+              brake,
               new OnThisThread())
           .values()
           .stream()
@@ -178,6 +197,7 @@ final class ModelRun implements Guard.Vitals {
       @Override
       public String act(Progress progress) {
         int first = changes;
+        Laws.mayGoOn(cluster, step);
         for (Runnable effect : effects) {
           if (changes == killedAt) {
             throw Effects.failure("killed");

@@ -3,6 +3,7 @@ package io.kubegraft.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.model.Task.Planned;
+import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
@@ -49,7 +50,7 @@ class ModelTest {
             operation(
                 "upgrade",
                 Task::upgrade,
-                "etcd-v2-off new-etcd control-plane new-coredns new-containerd new-kubelet uncordon"),
+                "etcd-v2-off new-etcd control-plane rollout new-coredns new-containerd new-kubelet uncordon check pause"),
             operation("recover", Task::recover, "stand-aside copy-data alone follow"))
         .filter(each ->
             ((Named<?>) each.get()[0])
@@ -128,6 +129,15 @@ class ModelTest {
   private static void withAFault(Task task, Planned planned, Random random, List<String> log) {
     ModelRun run = run(task, planned, log);
     int moment = 1 + random.nextInt(1 + planned.plan().steps().size() * 3 / 2);
+    if (!UpgradeWay.of(planned.plan()).versions().isEmpty() && random.nextInt(3) == 0) {
+      List<Machine> cordoned = task.cluster().machines(host -> host.cordoned);
+      run.until(moment);
+      run.carryOut(random);
+      assertThat(task.cluster().machines(host -> host.cordoned))
+          .as("left cordoned by --until")
+          .isSubsetOf(cordoned);
+      return;
+    }
     if (random.nextInt(3) > 0) {
       run.killAt(moment);
       run.carryOut(random);

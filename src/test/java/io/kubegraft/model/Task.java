@@ -21,6 +21,7 @@ import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.release.Companions;
 import io.kubegraft.session.Operation;
+import io.kubegraft.session.Stops;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -198,7 +199,8 @@ record Task(
     ModelCluster cluster = ModelCluster.of(random, false);
     int from = 30 + random.nextInt(6);
     int last = Math.clamp(from + random.nextInt(5), 31, 37);
-    cluster.version = cluster.kubeProxy = "v1." + from + ".1";
+    // The folder has the third patch release of each: from the fifth that is a way back.
+    cluster.version = cluster.kubeProxy = "v1." + from + (random.nextBoolean() ? ".1" : ".5");
     boolean oldCompanions = from < 35 && random.nextInt(3) > 0;
     for (Machine host : cluster.machines.values()) {
       host.kubelet = host.server = cluster.version;
@@ -207,6 +209,8 @@ record Task(
       host.servesV2 = oldCompanions;
     }
     String to = "v1." + last + ".3";
+    boolean checked = random.nextBoolean();
+    cluster.checks = checked;
     UpgradeRequest wanted =
         new UpgradeRequest(
             WantedVersion.parse(to).orElseThrow(),
@@ -214,8 +218,8 @@ record Task(
             Companions.USUAL,
             Optional.empty(),
             1 + random.nextInt(2),
-            Optional.empty(),
-            false,
+            Optional.of("./check").filter(_ -> checked),
+            random.nextBoolean(),
             EVICTION,
             true,
             Set.of(),
@@ -223,7 +227,7 @@ record Task(
             false);
     return of(
         cluster,
-        new UpgradeCluster(wanted, Optional.empty()),
+        new UpgradeCluster(wanted, Optional.empty(), Stops.NONE),
         looks -> looks.upgrade(FOLDER),
         () -> {
           assertThat(List.of(cluster.version, cluster.kubeProxy)).containsOnly(to);

@@ -42,6 +42,9 @@ class ResultsTest {
         "a:FAILED, -, 6",
         "a:FAILED b:FAILED, -, 6",
         "a:FAILED, c, 6",
+        "a:GRAFTED b:STOPPED, c, 7",
+        "a:FAILED b:STOPPED, -, 6",
+        "a:INTERRUPTED b:STOPPED, -, 130",
         "a:INTERRUPTED, -, 130",
         "a:GRAFTED b:INTERRUPTED, -, 130",
         "a:FAILED b:INTERRUPTED, c, 130"

@@ -20,6 +20,7 @@ import io.kubegraft.session.OutputFormat;
 import io.kubegraft.session.RecordedRun;
 import io.kubegraft.session.RefusedException;
 import io.kubegraft.session.Session;
+import io.kubegraft.session.Stops;
 import io.kubegraft.view.cluster.Proof;
 import io.kubegraft.view.plan.PlanJson;
 import io.kubegraft.view.plan.PlanText;
@@ -140,7 +141,7 @@ public final class Recover {
       Optional<String> lost;
       try (LateLock lock =
           new LateLock(cluster.fleet(), servers(confirmed), who + ", run " + run.id())) {
-        result = run.carryOut(plan, Forecasts.past(), means(cluster, lock));
+        result = run.carryOut(plan, Forecasts.past(), means(cluster, lock), Stops.NONE);
         lost = lock.inTheWay();
       }
       boolean done = result.outcome() == Event.Outcome.DONE;

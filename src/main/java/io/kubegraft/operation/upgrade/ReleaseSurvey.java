@@ -53,11 +53,14 @@ record ReleaseSurvey(
     List<Version> servers =
         versions(running.controlPlanes().values().stream().flatMap(Set::stream));
     List<Version> nodes = versions(state.nodes().stream().map(Node::kubeletVersion));
+    boolean back = Stream.concat(servers.stream(), nodes.stream()).anyMatch(to::takesBack);
     List<Version> way =
         to.among(releases, machines).values().stream()
             .filter(version -> version.minor().compareTo(to.minor()) <= 0)
             .filter(version ->
-                isAhead(version, servers) || (servers.contains(version) && isAhead(version, nodes)))
+                isAhead(version, servers)
+                    || (servers.contains(version) && isAhead(version, nodes))
+                    || (back && version.minor().equals(to.minor())))
             .toList();
     List<String> damaged =
         trials

@@ -16,6 +16,7 @@ import io.kubegraft.release.Patience;
 import io.kubegraft.release.Trials;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
+import io.kubegraft.session.Stops;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
@@ -25,14 +26,16 @@ import java.util.Set;
 public final class UpgradeCluster implements Operation<UpgradeFindings> {
   private final Trials trials = new Trials();
   private final Optional<Inventory> mirrors;
+  private final Stops stops;
 
   /// With the exact version, once the cluster or a site has named it.
   private UpgradeRequest wanted;
 
   /// @param mirrors names the sites for what the folder of releases lacks; empty for no downloads
-  public UpgradeCluster(UpgradeRequest wanted, Optional<Inventory> mirrors) {
+  public UpgradeCluster(UpgradeRequest wanted, Optional<Inventory> mirrors, Stops stops) {
     this.wanted = wanted;
     this.mirrors = mirrors;
+    this.stops = stops;
   }
 
   @Override
@@ -82,7 +85,12 @@ public final class UpgradeCluster implements Operation<UpgradeFindings> {
 
   @Override
   public Plan plan(ClusterSpec spec, UpgradeFindings found) {
-    return Upgrade.plan(spec, found, wanted).plan();
+    return stops.toldIn(Upgrade.plan(spec, found, wanted).plan());
+  }
+
+  @Override
+  public Stops stops() {
+    return stops;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.kubegraft.view.cluster;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.run.Event;
 import io.kubegraft.view.run.RunLog;
@@ -49,9 +50,11 @@ public record Proof(
     return steps.stream().filter(entry -> entry.step().host().equals(host)).toList();
   }
 
-  /// Whether it is certain that no step has changed anything. One that failed may have.
+  /// Whether it is certain that no step has changed anything. One that failed may have, unless it
+  /// is the operator's own check.
   boolean changedNothing() {
     return steps.stream()
+        .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Check))
         .allMatch(entry ->
             switch (entry.ending()) {
               case UNCHANGED, SKIPPED -> true;

@@ -55,7 +55,13 @@ public final class ProofText {
   }
 
   private String proof(Proof proof) {
-    if (proof.result().outcome() == Event.Outcome.INTERRUPTED && proof.changedNothing()) {
+    boolean early =
+        switch (proof.result().outcome()) {
+          case INTERRUPTED, STOPPED -> true;
+          case DONE, PARTIAL, FAILED ->
+              proof.steps().stream().anyMatch(entry -> entry.problem().isPresent());
+        };
+    if (early && proof.changedNothing()) {
       return nothing(proof);
     }
     if (!proof.nodes().isEmpty()) {
@@ -92,9 +98,10 @@ public final class ProofText {
 
   /// Of a run that ended before it changed anything there is nothing to prove.
   private String nothing(Proof proof) {
-    page.line(
-        look.yellow("Interrupted in " + Times.took(proof.result().took()) + ".")
-            + " Nothing was changed.");
+    failures(proof);
+    page.gap();
+    page.line(ending(proof.result()) + " Nothing was changed.");
+    stop(proof);
     page.fact("Hosts contacted", Names.ranges(proof.result().opened()));
     if (!proof.next().isNone()) {
       page.gap();
@@ -278,13 +285,8 @@ public final class ProofText {
 
   private void summary(Proof proof) {
     var result = proof.result();
-    String took = " in " + Times.took(result.took()) + ".";
-    switch (result.outcome()) {
-      case DONE -> headline(look.green("Done" + took), result);
-      case PARTIAL -> headline(look.yellow("Partly done" + took), result);
-      case FAILED -> headline(look.red("Failed" + took), result);
-      case INTERRUPTED -> headline(look.yellow("Interrupted" + took), result);
-    }
+    headline(ending(result), result);
+    stop(proof);
     fact("Failed", result.failed(), "");
     fact("Unfinished", result.unfinished(), "");
     fact("Behind", result.behind(), " (in service, but not up to date)");
@@ -298,6 +300,25 @@ public final class ProofText {
       page.gap();
       page.next("", proof.next());
     }
+  }
+
+  private String ending(Event.RunResult result) {
+    String took = " in " + Times.took(result.took()) + ".";
+    return switch (result.outcome()) {
+      case DONE -> look.green("Done" + took);
+      case PARTIAL -> look.yellow("Partly done" + took);
+      case FAILED -> look.red("Failed" + took);
+      case INTERRUPTED -> look.yellow("Interrupted" + took);
+      case STOPPED -> look.yellow("Stopped" + took);
+    };
+  }
+
+  private void stop(Proof proof) {
+    proof.steps().stream()
+        .filter(_ -> proof.result().outcome() == Event.Outcome.STOPPED)
+        .filter(entry -> entry.ending() == RunLog.Ending.SKIPPED)
+        .findFirst()
+        .ifPresent(entry -> page.fact("Why", entry.text()));
   }
 
   /// Packages that a node runs without, and that its repositories did not give.

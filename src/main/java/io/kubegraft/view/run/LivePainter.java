@@ -53,12 +53,18 @@ final class LivePainter {
     drawn = List.copyOf(block);
   }
 
-  /// The cursor is back, and stays.
-  synchronized void restore() {
+  /// The cursor is back until something is painted again.
+  synchronized void lend() {
     if (hidden && !restored) {
       out.print(SHOW_CURSOR);
       out.flush();
     }
+    hidden = false;
+  }
+
+  /// The cursor is back, and stays.
+  synchronized void restore() {
+    lend();
     restored = true;
   }
 

@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 /// over. Nothing spins; what is shown changes when something has changed.
 ///
 /// Events are queued by whoever has them and drawn by one thread of this view, which alone writes
-/// to the terminal while the view is open. When the run is over the block is gone and what is left
-/// is a line for each host. Closed early, the block stays as it was last. The cursor comes back in
-/// any case, also when the program is interrupted.
+/// to the terminal while the view is open, questions aside. When the run is over the block is gone
+/// and what is left is a line for each host. Closed early, the block stays as it was last. The
+/// cursor comes back in any case, also when the program is interrupted.
 public final class LiveView implements Progress {
   private static final Duration BETWEEN_FRAMES = Duration.ofMillis(400);
 
@@ -79,6 +79,13 @@ public final class LiveView implements Progress {
     }
   }
 
+  @Override
+  public synchronized <T> T aside(Supplier<T> asking) {
+    paint(false);
+    painter.lend();
+    return asking.get();
+  }
+
   /// Copies report often; frames come at a pace that eyes can follow, however much happens. Only
   /// the end is not waited for.
   private void draw() {
@@ -86,9 +93,7 @@ public final class LiveView implements Progress {
       boolean over;
       do {
         over = ended.await(BETWEEN_FRAMES.toMillis(), TimeUnit.MILLISECONDS);
-        List<News> batch = new ArrayList<>();
-        queue.drainTo(batch);
-        paint(batch);
+        paint(true);
       } while (!over);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -97,7 +102,9 @@ public final class LiveView implements Progress {
     }
   }
 
-  private void paint(List<News> batch) {
+  private synchronized void paint(boolean withBlock) {
+    List<News> batch = new ArrayList<>();
+    queue.drainTo(batch);
     Terminal.Size now = size.get();
     Look current = new Look(now.columns(), look.colour(), look.unicode(), look.operator());
     LiveFrame frame = new LiveFrame(current, now.rows(), gauges);
@@ -111,7 +118,8 @@ public final class LiveView implements Progress {
         case News.Said(String text) -> model.say(text);
       }
     }
-    painter.paint(permanent, frame.frame(model, clock.instant()), now.columns());
+    painter.paint(
+        permanent, withBlock ? frame.frame(model, clock.instant()) : List.of(), now.columns());
   }
 
   @Override

@@ -38,6 +38,7 @@ final class Outcomes {
       case PARTIAL -> "partly done" + tail;
       case FAILED -> "failed" + tail;
       case INTERRUPTED -> "interrupted" + tail;
+      case STOPPED -> "stopped" + tail;
     };
   }
 

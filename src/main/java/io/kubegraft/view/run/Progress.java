@@ -2,6 +2,7 @@ package io.kubegraft.view.run;
 
 import io.kubegraft.run.Event;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Shows a run while it goes on. Events may come from any thread, each step's in order. When the
 /// event of the run's end has been taken everything is shown, and others may print again.
@@ -11,6 +12,11 @@ public interface Progress extends Consumer<Event>, AutoCloseable {
   default void say(String text) {
     // A terminal has written ^C where the cursor is.
     System.err.println("\n" + text);
+  }
+
+  /// Leaves the terminal to a question, below all that came before. No step may be at work.
+  default <T> T aside(Supplier<T> asking) {
+    return asking.get();
   }
 
   /// Everything that came before is shown when this returns, and the terminal is as it was. Twice

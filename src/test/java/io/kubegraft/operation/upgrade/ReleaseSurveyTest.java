@@ -47,6 +47,27 @@ class ReleaseSurveyTest {
   }
 
   @Test
+  void aPatchReleaseToWhichTheClusterGoesBackIsCheckedLikeAnyOther() {
+    ReleaseSurvey survey =
+        new ReleaseSurvey(
+            new Trials(),
+            Specs.example("2-add-worker.ini"),
+            new Clusters().state(),
+            new RunningVersions(Map.of("k8s-node1", Set.of("v1.36.4")), Optional.empty(), "", ""),
+            Map.of(),
+            Map.of(),
+            Map.of());
+
+    Verdicts verdicts =
+        survey.verdicts(
+            WantedVersion.parse("1.36.3").orElseThrow(),
+            new UpgradeWorld("v1.36.4").has("v1.36.3").releases,
+            List.of());
+
+    assertThat(verdicts.damaged()).contains("releases/v1.36.3/linux-amd64/kubelet");
+  }
+
+  @Test
   void aNodeOfAnotherArchitectureOutsideTheInventoryTurnsNoCheckOff() {
     Clusters cluster = new Clusters();
     cluster.nodes.put(

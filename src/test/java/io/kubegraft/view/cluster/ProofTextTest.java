@@ -13,6 +13,7 @@ import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -221,6 +222,20 @@ class ProofTextTest {
         new Event.StepDone(
             Story.START, restarting("k8s-node7", "kubelet"), true, "", Duration.ofSeconds(1)));
     assertThat(text(bare(result, log))).contains("Unfinished:      k8s-node6");
+  }
+
+  @Test
+  void aCheckThatFailsFirstOfAllHasChangedNothing() {
+    RunLog log = new RunLog();
+    log.accept(
+        new Event.StepFailed(
+            Story.START,
+            Samples.step("k8s-node1", new UpgradeAction.Check("v1.35.4", List.of(), "false"), ""),
+            new Problem(Code.UPGRADE_CHECK, "your check failed", Next.none()),
+            Duration.ZERO));
+
+    assertThat(text(bare(failed("k8s-node1"), log)))
+        .containsSubsequence("your check failed", "Failed in 0.0 s. Nothing was changed.");
   }
 
   private static Event.RunResult failed(String host) {
