@@ -1,15 +1,12 @@
 package io.kubegraft.release;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +15,6 @@ import java.util.regex.Pattern;
 /// version. A kubelet prints that before it looks at feature gates, so for these it gets a label
 /// that no kubelet accepts.
 record ProgramTrial(Path program) {
-  private static final long SECONDS = 20;
   private static final String GATES = "feature-gates";
   private static final String VERSION = "--version";
   private static final Pattern ARGUMENT =
@@ -52,9 +48,6 @@ record ProgramTrial(Path program) {
   /// @param arguments of the older one's command line
   /// @throws IOException if it does not run here, or says neither yes nor no
   List<RefusedSetting> refuses(List<String> arguments) throws IOException {
-    if (!program.toFile().canExecute() && !program.toFile().setExecutable(true, false)) {
-      throw new IOException(program + " can't be made executable");
-    }
     List<Flag> flags = flags(arguments);
     List<RefusedSetting> refused = new ArrayList<>(ofFlags(flags));
     try {
@@ -72,6 +65,11 @@ record ProgramTrial(Path program) {
       }
     }
     return refused.stream().distinct().toList();
+  }
+
+  /// Each flag with its value in one word.
+  static List<String> written(List<String> arguments) {
+    return flags(arguments).stream().map(Flag::written).toList();
   }
 
   private static List<Flag> flags(List<String> arguments) {
@@ -153,43 +151,13 @@ record ProgramTrial(Path program) {
 
   private static void demandYes(String said) throws IOException {
     if (!ACCEPTED.matcher(said).find()) {
-      throw new IOException(
-          said.strip()
-              .lines()
-              .reduce((_, last) -> last)
-              .map(line -> "it said: " + line)
-              .orElse("it said nothing"));
+      throw new Said(false, said).notUnderstood();
     }
   }
 
   private String ask(List<Flag> flags, List<String> stop) throws IOException {
-    List<String> command = new ArrayList<>(List.of(program.toString()));
-    flags.forEach(flag -> command.add(flag.written()));
-    command.addAll(stop);
-    Path output = Files.createTempFile("kubegraft-trial", ".txt");
-    try {
-      await(
-          new ProcessBuilder(command)
-              .redirectInput(Path.of("/dev/null").toFile())
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile())
-              .start());
-      return Files.readString(output, StandardCharsets.ISO_8859_1);
-    } finally {
-      Files.deleteIfExists(output);
-    }
-  }
-
-  private static void await(Process process) throws IOException {
-    try {
-      if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("it did not answer within " + SECONDS + " s");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      process.destroyForcibly();
-    }
+    List<String> arguments = new ArrayList<>(flags.stream().map(Flag::written).toList());
+    arguments.addAll(stop);
+    return Said.by(program, arguments, Path.of("/")).text();
   }
 }

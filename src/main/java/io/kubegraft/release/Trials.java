@@ -17,6 +17,7 @@ public final class Trials {
   private final Map<Path, Optional<Sha256>> sums = new ConcurrentHashMap<>();
   private final Map<Path, Optional<Minor>> glibc = new HashMap<>();
   private final Map<Question, Answer> answers = new HashMap<>();
+  private final FileTrials files = new FileTrials(this);
 
   /// Would this program start with these arguments?
   public record Question(Release.Stored program, List<String> arguments) {}
@@ -30,7 +31,12 @@ public final class Trials {
     return files.stream().filter(file -> !found.getOrDefault(file, false)).toList();
   }
 
-  private boolean isWhole(Release.Stored file) {
+  /// The same for their files.
+  public FileTrials files() {
+    return files;
+  }
+
+  boolean isWhole(Release.Stored file) {
     return has(file.path(), file.sha256());
   }
 

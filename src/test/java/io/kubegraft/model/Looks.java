@@ -32,6 +32,7 @@ import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.upgrade.Losses;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.problem.Code;
@@ -377,6 +378,7 @@ final class Looks {
         members,
         silent,
         new Verdicts(List.of(), Map.of(), List.of(), List.of(), Map.of()),
+        Losses.NONE,
         new ApiUse(List.of(), Map.of(), List.of()),
         new Surroundings(
             Optional.of(new Surroundings.Dns(List.of(cluster.dns), Optional.empty())),

@@ -14,6 +14,7 @@ import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.Losses;
 import io.kubegraft.plan.upgrade.Upgrade;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
@@ -75,6 +76,7 @@ public final class UpgradeWorld {
   /// The end of the address of one more member, on a host that is no node.
   Optional<Integer> alone = Optional.empty();
 
+  Losses losses = Losses.NONE;
   boolean sharedAcceptsCgroup1;
   String kernel = "6.1.0-28-amd64";
   private final Map<String, Setup> setups = new HashMap<>();
@@ -288,6 +290,7 @@ public final class UpgradeWorld {
                 members,
                 silent,
                 new Verdicts(damaged, refused, components, unasked, glibc),
+                losses,
                 new ApiUse(deprecated, unread, webhooks),
                 new Surroundings(
                     dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds, falseMembers),

@@ -2,7 +2,9 @@ package io.kubegraft.graft.controlplane;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ApiServer;
+import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.KubeadmPermission;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
@@ -13,11 +15,14 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.api.KubeadmPermissions;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.KubeadmPatches;
+import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.controlplane.SecondManifests;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
+import io.kubegraft.plan.upgrade.KubeadmFlags;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
@@ -40,7 +45,9 @@ import java.util.stream.Stream;
 ///    come up. Its preflight is left out: it starts a Job with an image that hosts without a
 ///    registry can't have, and refuses what the plan has looked at. So are its CoreDNS and
 ///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
-///    The pods keep the proxy variables that they have ({@link PodProxies}).
+///    The pods keep the proxy variables that they have ({@link PodProxies}), and the kubelet its
+///    settings ({@link KeptKubeletConfig}). A phase that would undo somebody's change of a role or
+///    binding is left out, too.
 /// 3. After the last control plane kube-proxy gets the new image ({@link KubeProxyUpgrade}).
 /// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
@@ -117,6 +124,10 @@ public final class ControlPlaneUpgrade implements Work {
         host,
         Stream.of(Component.Name.values()).map(name -> image(repository, name.program())).toList());
     SoleManifests.demand(host, SecondManifests.OF_KUBEADM);
+    KubeadmFlags.refusal(host.name(), SettingsProbe.kubeadm(host), minor())
+        .ifPresent(why -> {
+          throw new StepException(why.code(), why.what(), why.next());
+        });
     if (action.stacked()) {
       pinEtcd();
     }
@@ -197,14 +208,17 @@ public final class ControlPlaneUpgrade implements Work {
   /// The kubeadm of the last pass was killed after it had changed the pods of the only control
   /// plane, and before it wrote their version down.
   private void catchUp(String written) {
-    Minor wanted = Version.parse(action.version()).orElseThrow().minor();
-    if (Version.parse(written).filter(it -> it.minor().next().compareTo(wanted) < 0).isPresent()) {
+    if (Version.parse(written).filter(it -> it.minor().next().compareTo(minor()) < 0).isPresent()) {
       api.releases().read().controlPlanes().values().stream()
           .flatMap(Set::stream)
           .flatMap(version -> Version.parse(version).stream())
           .min(Version::compareTo)
           .ifPresent(oldest -> configure(oldest.toString()));
     }
+  }
+
+  private Minor minor() {
+    return Version.parse(action.version()).orElseThrow().minor();
   }
 
   private void configure(String version) {
@@ -222,12 +236,41 @@ public final class ControlPlaneUpgrade implements Work {
 
   private void kubeadm() {
     Optional<String> own = KubeadmPatches.folderOn(host);
-    try (PodProxies.Patches patches = PodProxies.on(host).asPatchesOn(host, own)) {
-      kubeadm(patches.folder().or(() -> own));
+    List<String> skipped = action.first() ? undoingPhases() : List.of();
+    if (skipped.contains(KubeadmPermission.OF_TOKENS) && bindsApiServers()) {
+      api.kubeadmPermissions().letApiServersAskKubelets();
+    }
+    try (PodProxies.Patches patches =
+        PodProxies.on(host).asPatchesOn(host, own, KeptKubeletConfig.asPatch(host))) {
+      kubeadm(patches.folder().or(() -> own), skipped);
+    }
+    if (skipped.contains(KubeadmPermission.OF_KUBEADM_CONFIG)) {
+      configure(action.version());
     }
   }
 
-  private void kubeadm(Optional<String> patches) {
+  /// What they would write never comes back, so a kill leaves nothing to be deleted again.
+  private List<String> undoingPhases() {
+    ClusterSettings settings = api.settings();
+    return api.kubeadmPermissions().changed().stream()
+        .filter(it -> it.canStay(settings))
+        .map(KubeadmPermission::phase)
+        .distinct()
+        .toList();
+  }
+
+  /// No version tells: patch releases have brought that binding to older kubeadms.
+  private boolean bindsApiServers() {
+    return host.run(
+            Script.of("look for a binding in kubeadm")
+                .with("binding", KubeadmPermissions.TO_KUBELETS)
+                .with("kubeadm", UpgradeAction.folder(action.version()) + "/" + action.kubeadm())
+                .then("grep -qF -e \"$binding\" \"$kubeadm\""),
+            PATIENCE)
+        .ok();
+  }
+
+  private void kubeadm(Optional<String> patches, List<String> skipped) {
     List<String> words =
         action.first() ? List.of("apply", action.version(), "--yes") : List.of("node");
     String command = action.kubeadm() + " upgrade " + String.join(" ", words);
@@ -236,6 +279,7 @@ public final class ControlPlaneUpgrade implements Work {
             Script.of("kubeadm upgrade", "graft/controlplane/kubeadm-upgrade.sh")
                 .with("folder", UpgradeAction.folder(action.version()))
                 .with("kubeadm", action.kubeadm())
+                .with("skipped", String.join(",", skipped))
                 .with("seconds", KUBEADM_LIMIT)
                 .with(
                     "certificates",

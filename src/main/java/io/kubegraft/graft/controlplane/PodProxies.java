@@ -116,7 +116,7 @@ final class PodProxies {
 
   /// The folder of patches that kubeadm is given, until this is closed.
   ///
-  /// @param folder empty where there are no proxy variables: the host's own patches are all then
+  /// @param folder empty where there is nothing to add: the host's own patches are all then
   record Patches(Host host, Optional<String> folder) implements AutoCloseable {
     @Override
     public void close() {
@@ -130,7 +130,12 @@ final class PodProxies {
 
   /// @param own the folder of the host's own patches, if any: they are applied first
   Patches asPatchesOn(Host host, Optional<String> own) {
-    if (variables.isEmpty()) {
+    return asPatchesOn(host, own, Map.of());
+  }
+
+  /// @param more other patches for the same folder, by name
+  Patches asPatchesOn(Host host, Optional<String> own, Map<String, String> more) {
+    if (variables.isEmpty() && more.isEmpty()) {
       return new Patches(host, Optional.empty());
     }
     host.must(
@@ -140,16 +145,17 @@ final class PodProxies {
         """
             .formatted(FOLDER, Shell.quote(own.orElse(""))),
         LIMIT);
+    Map<String, String> patches = new LinkedHashMap<>(more);
     variables.forEach((program, entries) -> {
       ObjectNode patch = JSON.createObjectNode();
       ObjectNode container = patch.putObject("spec").putArray("containers").addObject();
       container.put("name", program).putArray("env").addAll(entries.values());
       // kubeadm applies patches in the order of their names.
-      host.write(
-          FOLDER + "/" + program + "~proxy+strategic.json",
-          patch.toString().getBytes(StandardCharsets.UTF_8),
-          FileMode.root("600"));
+      patches.put(program + "~proxy+strategic.json", patch.toString());
     });
+    patches.forEach((name, text) ->
+        host.write(
+            FOLDER + "/" + name, text.getBytes(StandardCharsets.UTF_8), FileMode.root("600")));
     return new Patches(host, Optional.of(FOLDER));
   }
 }

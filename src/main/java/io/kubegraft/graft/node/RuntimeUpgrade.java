@@ -1,18 +1,25 @@
 package io.kubegraft.graft.node;
 
+import io.kubegraft.cluster.SettingsFiles;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.release.ContainerdTrial;
+import io.kubegraft.release.Said;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Puts a new containerd in the place of the old one on a drained node, and restarts it. Its
@@ -60,16 +67,16 @@ public final class RuntimeUpgrade implements Work {
                 "try the new containerd",
                 "new=$(unpack " + Shell.quote(action.source()) + ")\ntry \"$new\"\necho \"$new\""),
             TO_CHANGE);
-    if (!tried.ok()) {
+    String folder = tried.stdout().strip();
+    List<String> against = tried.ok() ? losses(folder) : List.of(tried.stderr().strip());
+    if (!against.isEmpty()) {
       throw failure(
           "containerd " + action.to() + " would not work there, so nothing was changed",
-          tried.stderr().strip());
+          String.join("\n", against));
     }
     progress.at("restarting containerd");
     host.must(
-        script(
-            "replace containerd's programs", "new_programs " + Shell.quote(tried.stdout().strip())),
-        TO_CHANGE);
+        script("replace containerd's programs", "new_programs " + Shell.quote(folder)), TO_CHANGE);
     Optional<String> failed = restarted(action.to(), progress);
     if (failed.isEmpty()) {
       return before + " → " + action.to();
@@ -85,6 +92,27 @@ public final class RuntimeUpgrade implements Work {
             });
     throw failure(
         "containerd " + action.to() + " did not come up (" + failed.get() + ")", back + log);
+  }
+
+  /// The plan has asked the same, unless the program does not run where the plan was made.
+  private List<String> losses(String folder) {
+    SettingsFiles.OfContainerd files = SettingsProbe.containerd(host);
+    return files.config().stream()
+        .flatMap(config ->
+            new ContainerdTrial(config, files.texts())
+                .losses((main, texts) -> dump(folder, main, texts)).stream())
+        .map("it "::concat)
+        .toList();
+  }
+
+  private Said dump(String folder, String config, Map<String, String> texts) {
+    List<String> words = new ArrayList<>(List.of(folder, config));
+    texts.forEach((path, text) -> words.addAll(List.of(path, text)));
+    Output output =
+        host.run(
+            script("show the new containerd its settings", "dump \"$@\"").arguments(words),
+            TO_CHANGE);
+    return new Said(output.ok(), output.stdout());
   }
 
   /// @return why it does not serve with that version

@@ -74,6 +74,12 @@ public final class ConfigMaps {
     return clusterConfiguration(kubeadmConfig(client));
   }
 
+  /// What kubeadm gives kubelets; empty if there is no ConfigMap kubelet-config.
+  public String kubeletConfiguration() {
+    var map = client.configMaps().inNamespace("kube-system").withName("kubelet-config").get();
+    return map == null || map.getData() == null ? "" : map.getData().getOrDefault("kubelet", "");
+  }
+
   /// Changes the ClusterConfiguration, and nothing else that is kept beside it. Who changes it at
   /// the same time is not overwritten: then it is read again and the change made to that.
   ///

@@ -253,6 +253,10 @@ public final class KubeApi implements AutoCloseable {
     return new CoreDns(client, once, writes, patches);
   }
 
+  public KubeadmPermissions kubeadmPermissions() {
+    return new KubeadmPermissions(client, once, writes);
+  }
+
   /// What else an upgrade concerns.
   public Surroundings surroundings() {
     return new SurroundingsReader(client, coreDns(), staticPods())

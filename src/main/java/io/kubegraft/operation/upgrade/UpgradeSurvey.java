@@ -4,25 +4,31 @@ import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.KubeadmPermission;
 import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.SettingsFiles;
 import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.ApiUseReader;
 import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.call.KubeletConfig;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.observe.host.KubeletProbe;
 import io.kubegraft.observe.host.MemberProbe;
+import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.Losses;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
+import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
@@ -35,6 +41,7 @@ import io.kubegraft.release.ReleaseFolder;
 import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Trials;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.remote.Host;
 import io.kubegraft.run.Settling;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,13 +64,24 @@ public final class UpgradeSurvey {
   private final Occupancy occupancy;
   private final ApiUse use;
   private final Surroundings surroundings;
+  private final String kubeadmConfig;
+  private final Map<String, String> sharedKubelet;
+  private final List<KubeadmPermission> permissions;
+  private final Map<String, SettingsFiles> files = new TreeMap<>();
   private final Map<String, KubeletSetup> kubelets = new TreeMap<>();
   private final Map<String, ControlPlaneModel> controlPlanes = new TreeMap<>();
   private final Map<String, MemberSetup> members = new TreeMap<>();
   private final Map<String, Problem> silent = new TreeMap<>();
 
+  private record OfNode(KubeletSetup kubelet, SettingsFiles files) {
+    static OfNode read(Host host) {
+      KubeletSetup kubelet = KubeletProbe.read(host);
+      return new OfNode(kubelet, SettingsProbe.read(host, kubelet));
+    }
+  }
+
   private record Seen(
-      Optional<KubeletSetup> kubelet,
+      Optional<OfNode> node,
       Optional<ControlPlaneModel> controlPlane,
       Optional<MemberSetup> member) {}
 
@@ -74,6 +92,10 @@ public final class UpgradeSurvey {
     this.occupancy = occupancy(cluster, state);
     this.use = ApiUseReader.read(cluster, state);
     this.surroundings = cluster.api().surroundings();
+    this.kubeadmConfig = cluster.api().configMaps().clusterConfiguration();
+    this.sharedKubelet =
+        KubeletConfig.of(cluster.api().configMaps().kubeletConfiguration()).values();
+    this.permissions = cluster.api().kubeadmPermissions().changed();
   }
 
   public static UpgradeSurvey look(
@@ -119,9 +141,7 @@ public final class UpgradeSurvey {
             forks,
             host ->
                 new Seen(
-                    Optional.of(host)
-                        .filter(it -> nodes.contains(it.name()))
-                        .map(KubeletProbe::read),
+                    Optional.of(host).filter(it -> nodes.contains(it.name())).map(OfNode::read),
                     Optional.of(host)
                         .filter(it -> servers.contains(it.name()))
                         .map(ControlPlaneProbe::read),
@@ -131,7 +151,8 @@ public final class UpgradeSurvey {
         .forEach((name, outcome) -> {
           switch (outcome) {
             case Fleet.Outcome.Done<Seen>(Seen seen) -> {
-              seen.kubelet().ifPresent(it -> kubelets.put(name, it));
+              seen.node().ifPresent(it -> kubelets.put(name, it.kubelet()));
+              seen.node().ifPresent(it -> files.put(name, it.files()));
               seen.controlPlane().ifPresent(it -> controlPlanes.put(name, it));
               seen.member().ifPresent(it -> members.put(name, it));
             }
@@ -163,6 +184,22 @@ public final class UpgradeSurvey {
           Next.here("ls -l " + Shell.word(wanted.folder())),
           e);
     }
+    LossSurvey losses = new LossSurvey(trials.files(), kubelets, files);
+    Verdicts verdicts =
+        losses.ask(
+            new ReleaseSurvey(
+                    trials,
+                    spec,
+                    state,
+                    running,
+                    kubelets,
+                    controlPlanes,
+                    surroundings.kubeletGates())
+                .verdicts(wanted.to(), releases, companions),
+            releases,
+            companions,
+            state.settings().configApiVersion(),
+            kubeadmConfig);
     return new UpgradeFindings(
         state,
         running,
@@ -171,9 +208,8 @@ public final class UpgradeSurvey {
         controlPlanes,
         members,
         silent,
-        new ReleaseSurvey(
-                trials, spec, state, running, kubelets, controlPlanes, surroundings.kubeletGates())
-            .verdicts(wanted.to(), releases, companions),
+        verdicts,
+        new Losses(files, losses.ofContainerd(), losses.warnings(), sharedKubelet, permissions),
         use,
         surroundings,
         releases,

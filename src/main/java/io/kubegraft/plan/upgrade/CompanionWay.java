@@ -169,7 +169,13 @@ public final class CompanionWay {
         installed
             .owner()
             .map(name -> "it is from the package " + name)
-            .or(() -> files.stream().flatMap(file -> tooNew(host, file).stream()).findFirst());
+            .or(() -> files.stream().flatMap(file -> tooNew(host, file).stream()).findFirst())
+            .or(() ->
+                files.stream()
+                    .filter(file -> file.companion() == CONTAINERD)
+                    .flatMap(file ->
+                        found.losses().againstContainerd(host.name(), file.version()).stream())
+                    .findFirst());
     why.ifPresent(words ->
         staying
             .computeIfAbsent(

@@ -2,6 +2,7 @@ package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -30,7 +31,14 @@ import java.util.stream.Stream;
 public record Obstacles(
     UpgradeFindings found, UpgradeRequest wanted, LiveHosts live, Minor from, Set<String> drained) {
   public List<Refusal> refusals() {
-    return Stream.of(removedApis(), storedAlpha(), unread(), settings(), cgroups(), deadWebhooks())
+    return Stream.of(
+            removedApis(),
+            storedAlpha(),
+            unread(),
+            settings(),
+            cgroups(),
+            kubeadmFlags(),
+            deadWebhooks())
         .flatMap(List::stream)
         .toList();
   }
@@ -54,7 +62,15 @@ public record Obstacles(
         .toList();
   }
 
-  /// kubeadm would take from a control plane's kubelet what lets it start.
+  private List<Refusal> kubeadmFlags() {
+    return found
+        .losses()
+        .refusals(
+            found.controlPlanes().keySet(),
+            Stream.iterate(from.next(), this::isOnTheWay, Minor::next).toList());
+  }
+
+  /// A kubelet whose configuration kubeadm writes from the ConfigMap would not start.
   private List<Refusal> cgroups() {
     List<String> hosts =
         live.inTurn(live.all()).stream()
@@ -74,7 +90,7 @@ public record Obstacles(
             new Refusal(
                 Code.HOST_KUBELET,
                 ("%s: the host has cgroup version 1, on which a kubelet from %s on starts only if it is"
-                        + " told to. kubeadm writes a control plane's kubelet configuration anew from"
+                        + " told to. A host that joins later gets its kubelet's configuration from"
                         + " ConfigMap kubelet-config, which does not say so")
                     .formatted(Many.names(hosts), UpgradePath.ENDS_ON_CGROUP_1),
                 Next.kubectl("-n kube-system edit configmap kubelet-config")
@@ -217,6 +233,18 @@ public record Obstacles(
                   + " are deprecated: look in the release notes whether they go on the way, and"
                   + " whether their objects must be deleted first"));
     }
+    notes.addAll(
+        found
+            .losses()
+            .notes(
+                found.controlPlanes().keySet().stream()
+                    .filter(host ->
+                        Optional.ofNullable(found.kubelets().get(host))
+                            .filter(KubeletSetup::isOfKubeadm)
+                            .isPresent())
+                    .sorted()
+                    .toList(),
+                found.state().settings()));
     if (!found.verdicts().unasked().isEmpty()) {
       notes.add(
           new Note(

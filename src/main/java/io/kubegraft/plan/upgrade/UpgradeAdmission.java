@@ -334,7 +334,7 @@ final class UpgradeAdmission {
     }
     if (minor >= ENDS_WITH_CONTAINERD_1
         && node.containerRuntime().startsWith("containerd://1.")
-        && !getsContainerd(node, kubelet, version)) {
+        && !getsContainerd(host, node, kubelet, version)) {
       reasons.add(
           node.containerRuntime().replace("://", " ")
               + " is too old (needs 2.0 from 1."
@@ -344,7 +344,7 @@ final class UpgradeAdmission {
     return reasons.stream();
   }
 
-  private boolean getsContainerd(Node node, KubeletSetup kubelet, Version version) {
+  private boolean getsContainerd(HostSpec host, Node node, KubeletSetup kubelet, Version version) {
     return kubelet
         .containerd()
         .filter(it -> it.owner().isEmpty())
@@ -357,6 +357,7 @@ final class UpgradeAdmission {
                 .flatMap(it ->
                     new CompanionChoice(found).obstacle(Companion.CONTAINERD, to, it, kubelet))
                 .isEmpty())
+        .filter(to -> found.losses().againstContainerd(host.name(), to).isEmpty())
         .isPresent();
   }
 

@@ -35,6 +35,7 @@ public record UpgradeFindings(
     Map<String, MemberSetup> members,
     Map<String, Problem> silent,
     Verdicts verdicts,
+    Losses losses,
     ApiUse use,
     Surroundings surroundings,
     List<Release> releases,

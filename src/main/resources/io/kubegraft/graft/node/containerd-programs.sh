@@ -22,6 +22,21 @@ try() {
   }
 }
 
+# dump FOLDER CONFIG [PATH TEXT]…: what that containerd says to these files, which lie beside it meanwhile.
+dump() {
+  new=$1 config=$2 status=0
+  shift 2
+  rm -rf "$new/trial" && mkdir -m 700 "$new/trial" && cd "$new/trial" || exit
+  while [ $# -gt 0 ]; do
+    mkdir -p "$(dirname "./$1")"
+    printf %s "$2" >"./$1"
+    shift 2
+  done
+  ../containerd --config "$config" config dump 2>&1 || status=$?
+  rm -rf "$new/trial"
+  return $status
+}
+
 new_programs() {
   for program in $beside; do
     [ ! -e "${containerd%/*}/$program" ] || replace "$1/$program" "${containerd%/*}/$program"

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.UpgradeAction;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +25,11 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
   private static final String OLD = "v1.35.4";
   private static final String CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
   private static final String PROXY = "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy";
+  private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
+  private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
+  private static final String TO_KUBELETS = "clusterrolebindings/kubeadm:apiserver-kubelet-client";
+  private static final String ANONYMOUS =
+      "namespaces/kube-public/rolebindings/kubeadm:bootstrap-signer-clusterinfo";
   private static final List<String> PROGRAMS =
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
@@ -38,6 +47,8 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
     host.tool("kubeadm", "echo \"$@\" >/run/part; mv /run/part /run/called");
     host.file(UpgradeAction.folder(NEW) + "/kubeadm", "");
     host.move("/usr/local/bin/kubeadm", UpgradeAction.folder(NEW) + "/kubeadm");
+    host.file(FLAGS, "KUBELET_KUBEADM_ARGS=\"\"\n");
+    permissionsOfKubeadm();
     runs("cp-1", OLD);
     configured(OLD);
     fake.put(
@@ -207,6 +218,117 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
 
     assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
         .hasMessageContaining("kube-scheduler.yaml~");
+    assertThat(host.has("/run/called")).isFalse();
+  }
+
+  private static void permissionsOfKubeadm() {
+    String tokens = "Group system:bootstrappers:kubeadm:default-node-token";
+    String nodes = "Group system:nodes";
+    for (String name : List.of("get-nodes", "kubelet-bootstrap", "node-autoapprove-bootstrap")) {
+      binds("clusterrolebindings/kubeadm:" + name, tokens);
+    }
+    binds("clusterrolebindings/kubeadm:node-autoapprove-certificate-rotation", nodes);
+    binds(ANONYMOUS, "User system:anonymous");
+    allows("clusterroles/kubeadm:get-nodes", "\"resources\": [\"nodes\"]");
+    String map = "\"resources\": [\"configmaps\"], \"resourceNames\": [\"%s\"]";
+    allows(ANONYMOUS.replace("rolebindings", "roles"), map.formatted("cluster-info"));
+    for (String name : List.of("nodes-kubeadm-config", "kubelet-config")) {
+      binds("namespaces/kube-system/rolebindings/kubeadm:" + name, nodes, tokens);
+      allows(
+          "namespaces/kube-system/roles/kubeadm:" + name,
+          map.formatted(name.replace("nodes-", "")));
+    }
+  }
+
+  private static void binds(String path, String... subjects) {
+    fake.put(
+        RBAC + path,
+        Stream.of(subjects)
+            .map(it -> "{\"kind\": \"%s\", \"name\": \"%s\"}".formatted((Object[]) it.split(" ")))
+            .collect(Collectors.joining(",", "{\"metadata\": {}, \"subjects\": [", "]}")));
+  }
+
+  private static void allows(String path, String what) {
+    fake.put(RBAC + path, "{\"metadata\": {}, \"rules\": [{\"verbs\": [\"get\"], " + what + "}]}");
+  }
+
+  private static void deleted(String path) {
+    fake.refusing(call ->
+        Optional.of(new FakeApi.Refusal(404, 0, "NotFound")).filter(_ -> call.endsWith(path)));
+  }
+
+  private String skippedBy(ControlPlaneUpgrade upgrade) {
+    upgrade.act((_, _, _) -> {});
+    return host.text("/run/called").strip().replaceFirst(".*addon/kube-proxy", "");
+  }
+
+  @Test
+  void permissionsAsKubeadmMadeThemAreLeftToKubeadm() {
+    assertThat(skippedBy(upgrade())).isEmpty();
+  }
+
+  @Test
+  void aBindingThatWasDeletedDoesNotComeBack() {
+    deleted(ANONYMOUS);
+
+    assertThat(skippedBy(upgrade())).isEqualTo(",bootstrap-token");
+    assertThat(fake.paths(RBAC + TO_KUBELETS)).isEmpty();
+  }
+
+  @Test
+  void aBindingThatWasChangedIsNotWrittenAnew() {
+    binds("namespaces/kube-system/rolebindings/kubeadm:kubelet-config", "Group system:nodes");
+
+    assertThat(skippedBy(upgrade())).isEqualTo(",upload-config/kubelet");
+  }
+
+  @Test
+  void theBindingThatANewKubeadmAddsIsNotLeftOutWithItsPhase() {
+    deleted(ANONYMOUS);
+    String kubeadm = UpgradeAction.folder(NEW) + "/kubeadm";
+    host.file(kubeadm, host.text(kubeadm) + "\n# kubeadm:apiserver-kubelet-client\n");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(fake.get(RBAC + TO_KUBELETS).toString())
+        .contains("system:kubelet-api-admin", "\"kube-apiserver-kubelet-client\"");
+  }
+
+  @Test
+  void whereKubeadmMustNotUploadItsConfigurationTheVersionIsWrittenAllTheSame() {
+    deleted("rolebindings/kubeadm:nodes-kubeadm-config");
+    fake.beforeAnswer(_ -> {
+      if (host.has("/run/called")) {
+        runs("cp-1", NEW);
+      }
+    });
+
+    assertThat(skippedBy(upgrade())).isEqualTo(",upload-config/kubeadm");
+    assertThat(api.settings().kubernetesVersion()).isEqualTo(NEW);
+  }
+
+  @Test
+  void kubeadmIsMadeToWriteTheKubeletsOwnSettings() {
+    host.file(
+        "/var/lib/kubelet/config.yaml", "kind: KubeletConfiguration\nfailSwapOn: false # swap\n");
+    host.tool(
+        "timeout",
+        "case $1 in --help) exit ;; esac; cat /run/kubegraft-patches/kubeletconfiguration* >/run/patch; shift; exec \"$@\"");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/patch"))
+        .isEqualTo(
+            "{\"kind\":\"KubeletConfiguration\",\"failSwapOn\":false,\"$patch\":\"replace\"}");
+  }
+
+  @Test
+  void kubeadmIsNotCalledWhereItWouldGarbleTheKubeletsFlags() {
+    host.file(
+        FLAGS,
+        "KUBELET_KUBEADM_ARGS=\"--rotate-server-certificates --container-runtime-endpoint=x\"");
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).hasMessageContaining("garble");
     assertThat(host.has("/run/called")).isFalse();
   }
 }

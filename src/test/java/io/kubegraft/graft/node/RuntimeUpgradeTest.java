@@ -30,7 +30,7 @@ class RuntimeUpgradeTest {
         "systemctl",
         """
         case $1 in
-          cat) echo ExecStart=/usr/local/bin/containerd ;;
+          cat) echo ExecStart=/usr/local/bin/containerd --config /etc/containerd/config.toml ;;
           restart) echo >>/run/restarted; containerd serve >/run/serving ;;
         esac
         """);
@@ -138,5 +138,29 @@ class RuntimeUpgradeTest {
 
     assertThat(upgrade.check()).isTrue();
     assertThat(host.text("/var/lib/kubegraft/replaced/runc")).contains("1.1.14");
+  }
+
+  /// It warns as containerd 2.2 does, and ends well.
+  private Work thatDoesNotKnow(String key) {
+    return containerd(
+        "! grep -q %1$s $2 || echo 'msg=\"Ignoring unknown key in TOML for plugin\" key=%1$s plugin=cri' >&2"
+            .formatted(key),
+        "echo v2.3.8");
+  }
+
+  @Test
+  void oneThatWouldIgnoreASettingIsNeverStarted() {
+    host.file("/etc/containerd/config.toml", "[registry.tls]\n  insecure_skip_verify = true\n");
+
+    assertThatThrownBy(() -> thatDoesNotKnow("tls").act((_, _, _) -> {}))
+        .hasMessageContainingAll("nothing was changed", "it would ignore tls");
+    assertThat(host.has("/run/restarted")).isFalse();
+  }
+
+  @Test
+  void aKeyWithoutAValueIsNoSetting() {
+    host.file("/etc/containerd/config.toml", "[runc]\n  runtime_engine = \"\"\n");
+
+    assertThat(thatDoesNotKnow("runtime_engine").act((_, _, _) -> {})).endsWith("v2.3.8");
   }
 }

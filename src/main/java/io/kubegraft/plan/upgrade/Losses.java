@@ -1,0 +1,141 @@
+package io.kubegraft.plan.upgrade;
+
+import io.kubegraft.cluster.ClusterSettings;
+import io.kubegraft.cluster.KubeadmPermission;
+import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Version;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What new programs, and kubeadm, would drop, overwrite or give back.
+///
+/// @param files by inventory name
+/// @param containerd by version, what it would lose of a host's files, by inventory name
+/// @param warnings by what a new program says, the hosts or the ConfigMap of which it says so
+/// @param sharedKubelet what ConfigMap kubelet-config sets
+public record Losses(
+    Map<String, SettingsFiles> files,
+    Map<Version, Map<String, List<String>>> containerd,
+    Map<String, List<String>> warnings,
+    Map<String, String> sharedKubelet,
+    List<KubeadmPermission> permissions) {
+  public static final Losses NONE = new Losses(Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+
+  /// Of what containerd 1.7 lists as deprecated, what 2.1 no longer has and no file shows.
+  private static final Set<String> GONE =
+      Set.of(
+          "pull-schema-1-image",
+          "go-plugin-library",
+          "cri-api-v1alpha2",
+          "aufs-snapshotter",
+          "runtime-v1",
+          "runtime-runc-v1");
+
+  /// kubeadm sets these for each host.
+  private static final Set<String> HOSTS_OWN = Set.of("containerRuntimeEndpoint", "resolvConf");
+
+  public Losses {
+    files = Map.copyOf(files);
+    containerd = Map.copyOf(containerd);
+    warnings = Map.copyOf(warnings);
+    sharedKubelet = Map.copyOf(sharedKubelet);
+    permissions = List.copyOf(permissions);
+  }
+
+  /// Why a host must keep its containerd, and not get this one.
+  Optional<String> againstContainerd(String host, Version to) {
+    List<String> why =
+        new ArrayList<>(containerd.getOrDefault(to, Map.of()).getOrDefault(host, List.of()));
+    Optional.ofNullable(files.get(host))
+        .map(SettingsFiles::containerd)
+        .filter(_ -> to.minor().major() > 1)
+        .ifPresent(uses -> {
+          uses.deprecated().stream()
+              .filter(GONE::contains)
+              .forEach(id -> why.add("lacks " + id + ", which is in use (ctr deprecations list)"));
+          if (!uses.schema1().isEmpty()) {
+            why.add("can't pull these images of schema 1: " + Many.names(uses.schema1()));
+          }
+        });
+    String advice =
+        why.stream().anyMatch(it -> it.matches("would ignore registry\\.configs\\..*\\.tls"))
+            ? ". A registry's TLS settings and mirrors belong in /etc/containerd/certs.d/HOST/hosts.toml"
+                + " (ca, skip_verify), with registry.config_path set to that folder"
+            : "";
+    return why.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%s %s%s. Mend that before this upgrade, and containerd goes along"
+                .formatted(to, String.join("; it ", why), advice));
+  }
+
+  /// @param kubeadms the versions that run on the way
+  List<Refusal> refusals(Collection<String> controlPlanes, List<Minor> kubeadms) {
+    return controlPlanes.stream()
+        .sorted()
+        .flatMap(host ->
+            Optional.ofNullable(files.get(host)).stream()
+                .flatMap(has ->
+                    kubeadms.stream()
+                        .flatMap(it -> KubeadmFlags.refusal(host, has.kubeadm(), it).stream())
+                        .limit(1)))
+        .toList();
+  }
+
+  /// @param rewritten control planes whose kubelets read the file that kubeadm writes
+  List<Note> notes(List<String> rewritten, ClusterSettings settings) {
+    List<Note> notes = new ArrayList<>();
+    new TreeMap<>(warnings)
+        .forEach((words, where) -> notes.add(new Note(Many.names(where) + ": " + words)));
+    rewritten.forEach(host -> ownSettings(host).ifPresent(notes::add));
+    permissions(true, settings)
+        .ifPresent(them ->
+            notes.add(
+                new Note(
+                    "these stay as they are, though kubeadm alone would write them anew: "
+                        + them)));
+    permissions(false, settings)
+        .ifPresent(them ->
+            notes.add(
+                new Note(
+                    "kubeadm writes these anew, so change them again after the upgrade: " + them)));
+    return notes;
+  }
+
+  private Optional<Note> ownSettings(String host) {
+    return Optional.ofNullable(files.get(host))
+        .map(SettingsFiles::kubeletValues)
+        .map(own ->
+            Stream.concat(own.keySet().stream(), sharedKubelet.keySet().stream())
+                .filter(key -> !HOSTS_OWN.contains(key))
+                .filter(
+                    key -> !own.getOrDefault(key, "").equals(sharedKubelet.getOrDefault(key, "")))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", ")))
+        .filter(keys -> !keys.isEmpty())
+        .map(keys ->
+            new Note(
+                ("the kubelet on %s keeps its own settings. ConfigMap kubelet-config, which new nodes"
+                        + " and an upgrade by kubeadm alone take, differs in: %s")
+                    .formatted(host, keys)));
+  }
+
+  private Optional<String> permissions(boolean staying, ClusterSettings settings) {
+    return permissions.stream()
+        .filter(it -> it.canStay(settings) == staying)
+        .map(it -> it.what() + (it.deleted() ? " (deleted)" : " (changed)"))
+        .reduce((one, other) -> one + ", " + other);
+  }
+}

@@ -1,0 +1,110 @@
+package io.kubegraft.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.KubeadmPermission;
+import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.upgrade.Losses;
+import io.kubegraft.release.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// What an upgrade would drop, overwrite or give back is in its plan.
+class UpgradeLossesTest {
+  private static final String FLAGS = "KUBELET_KUBEADM_ARGS=\"--v=2\"";
+
+  private final UpgradeWorld world = new UpgradeWorld("v1.35.4").withOldCompanions().has("v1.36.3");
+
+  @BeforeEach
+  void aControlPlaneOfKubeadm() {
+    world.setup("cp-1").config = "/var/lib/kubelet/config.yaml";
+    world.models.put(
+        "cp-1",
+        new ControlPlaneModel(
+            "cp-1",
+            List.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of(),
+            Set.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of(),
+            Map.of(),
+            ApiFront.NONE));
+  }
+
+  private static SettingsFiles files(
+      Map<String, String> kubelet, String flags, String... deprecated) {
+    return new SettingsFiles(
+        Map.of(),
+        kubelet,
+        new SettingsFiles.OfKubeadm(Optional.of(flags), false),
+        new SettingsFiles.OfContainerd(Optional.empty(), Map.of(), List.of(deprecated), List.of()));
+  }
+
+  @Test
+  void onlyHostsThatWouldLoseSomethingKeepTheirContainerdAndThePlanSaysWhat() {
+    world.losses =
+        new Losses(
+            Map.of(
+                "w-2", files(Map.of(), FLAGS, "runtime-v1"),
+                "w-3", files(Map.of(), FLAGS, "cri-registry-mirrors")),
+            Map.of(
+                Version.parse("2.3.8").orElseThrow(),
+                Map.of("w-1", List.of("would ignore registry.configs.harbor.tls"))),
+            Map.of(),
+            Map.of(),
+            List.of());
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps())
+        .filteredOn(step -> step.action() instanceof CompanionAction.Containerd)
+        .map(Step::host)
+        .containsExactlyInAnyOrder("cp-1", "cp-2", "cp-3", "w-3");
+    assertThat(plan.notes().toString())
+        .contains(
+            "on w-1: v2.3.8 would ignore registry.configs.harbor.tls",
+            "hosts.toml",
+            "on w-2: v2.3.8 lacks runtime-v1");
+  }
+
+  @Test
+  void warningsOwnKubeletSettingsAndDeletedBindingsAreNamed() {
+    world.losses =
+        new Losses(
+            Map.of("cp-1", files(Map.of("maxPods", "250", "resolvConf", "/r", "port", "1"), FLAGS)),
+            Map.of(),
+            Map.of("kubelet v1.36.3 does not know typo", List.of("w-1")),
+            Map.of("port", "1", "serverTLSBootstrap", "true"),
+            List.of(new KubeadmPermission("RoleBinding a", true, KubeadmPermission.OF_TOKENS)));
+
+    assertThat(world.plan("1.36").notes().toString())
+        .contains(
+            "w-1: kubelet v1.36.3 does not know typo",
+            "differs in: maxPods, serverTLSBootstrap,",
+            "stay as they are, though kubeadm alone would write them anew: RoleBinding a (deleted)");
+  }
+
+  @Test
+  void flagsThatKubeadmCannotReadAreRefusedBeforeAnythingChanges() {
+    world.losses =
+        new Losses(
+            Map.of("cp-1", files(Map.of(), "# ours\n" + FLAGS)),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of());
+
+    assertThat(world.plan("1.36").refusals().toString()).contains("cp-1: kubeadm 1.36 would fail");
+  }
+}
