@@ -5,8 +5,11 @@ import static io.kubegraft.plan.Plans.before;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.ApiFront.Vrrp;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.inventory.ClusterSpec;
@@ -27,7 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// keepalived, haproxy and kube-vip on the control planes follow them.
 class ApiFrontsTest {
@@ -63,11 +70,52 @@ class ApiFrontsTest {
           10 + number,
           facts -> facts.reaches.put(ADDRESS + ":8443", Reach.OPEN));
     }
-    front(new ApiFront(BOTH, BOTH, servers(1), List.of(ADDRESS), List.of(), List.of()));
+    first(_ -> {});
   }
 
-  private void front(ApiFront front) {
-    cluster.front("k8s-node1", front);
+  /// haproxy and keepalived for the API, unless a test says otherwise.
+  private static final class Front {
+    Set<String> parts = BOTH;
+    List<String> servers = servers(1);
+    List<String> singledOut = List.of();
+    List<Vrrp> instances = List.of(multicast("api", ADDRESS));
+    List<String> realServers = List.of();
+    List<String> held = List.of();
+    Map<String, List<String>> names = Map.of();
+    List<Unclear> unclear = List.of();
+  }
+
+  private static ApiFront front(Consumer<Front> change) {
+    Front it = new Front();
+    change.accept(it);
+    return new ApiFront(
+        it.parts,
+        Map.of("haproxy", "haproxy", "keepalived", "keepalived"),
+        it.servers,
+        it.singledOut,
+        it.instances,
+        it.realServers,
+        List.of(),
+        it.held,
+        it.names,
+        it.unclear);
+  }
+
+  private static Vrrp multicast(String name, String address) {
+    return new Vrrp(name, Optional.empty(), List.of(address), Optional.empty(), Optional.empty());
+  }
+
+  private static Vrrp unicast(String address, String own, String... peers) {
+    return new Vrrp(
+        "of-" + address,
+        Optional.empty(),
+        List.of(address),
+        Optional.of(List.of(peers)),
+        Optional.of(own));
+  }
+
+  private void first(Consumer<Front> change) {
+    cluster.front("k8s-node1", front(change));
   }
 
   private static List<String> servers(int... numbers) {
@@ -112,7 +160,7 @@ class ApiFrontsTest {
   /// A run may have been cut off between the file and its reload.
   @Test
   void aHaproxyWhoseFileIsRightIsToldAllTheSame() {
-    front(new ApiFront(BOTH, BOTH, servers(1, 2, 3), List.of(ADDRESS), List.of(), List.of()));
+    first(it -> it.servers = servers(1, 2, 3));
 
     assertThat(plan().steps()).extracting(Step::id).contains("haproxy/k8s-node1");
   }
@@ -129,47 +177,203 @@ class ApiFrontsTest {
     assertThat(plan().notes().toString()).doesNotContain("load balancer");
   }
 
-  @Test
-  void whereKeepalivedListsItsPeersTheyLearnOfEachOther() {
-    front(
-        new ApiFront(
-            Set.of("keepalived"),
-            Set.of(),
-            List.of(),
-            List.of(ADDRESS),
-            List.of("10.200.70.19"),
-            List.of()));
+  @ParameterizedTest
+  @ValueSource(strings = {"ip=10.200.70.11", "", "ansible_host=203.0.113.11"})
+  void whereKeepalivedListsItsPeersTheyLearnTheAddressesOfEachOther(String known) {
+    first(it -> it.instances = List.of(unicast(ADDRESS, "10.200.70.11", "10.200.70.19")));
 
-    Plan plan = plan();
+    Plan plan =
+        Planner.plan(
+            Specs.of(THREE.replace("ip=10.200.70.11", known)),
+            cluster.state(),
+            cluster.models(),
+            Scope.everything());
 
     assertThat(action(plan, "keepalived/k8s-node1"))
-        .isEqualTo(new KeepalivedPeers(List.of("10.200.70.12", "10.200.70.13"), List.of()));
+        .isEqualTo(
+            new KeepalivedPeers(
+                List.of(ADDRESS), List.of("10.200.70.12", "10.200.70.13"), List.of()));
     assertThat(((ShareAddress) action(plan, "share-address/k8s-node2")).peers())
         .containsExactly("10.200.70.11", "10.200.70.13");
   }
 
   @Test
+  void peersOnASecondNetworkGetAddressesOfThatNetworkOrNobodyJoins() {
+    first(it -> it.instances = List.of(unicast(ADDRESS, "192.168.5.1", "192.168.5.9")));
+    Plans.assertRefused(plan(), "k8s-node2 has no address in that network");
+
+    for (int number : new int[] {2, 3}) {
+      cluster.seen(
+          "k8s-node" + number,
+          10 + number,
+          facts -> {
+            facts.reaches.put(ADDRESS + ":8443", Reach.OPEN);
+            facts.network =
+                new HostFacts.Network(
+                    Map.of("10.200.70.1" + number, 24, "192.168.5." + number, 24),
+                    Set.of(),
+                    Optional.empty());
+          });
+    }
+
+    assertThat(((KeepalivedPeers) action(plan(), "keepalived/k8s-node1")).peers())
+        .containsExactly("192.168.5.2", "192.168.5.3");
+    assertThat(((ShareAddress) action(plan(), "share-address/k8s-node2")).peers())
+        .containsExactly("192.168.5.1", "192.168.5.3");
+  }
+
+  @Test
+  void anInstanceForSomethingElseGetsNoPeersAndDoesNotGoToTheNewHost() {
+    first(it ->
+        it.instances =
+            List.of(
+                multicast("api", ADDRESS),
+                unicast("10.200.70.99", "10.200.70.11", "10.200.70.19")));
+
+    Plan plan = plan();
+
+    assertThat(plan.steps()).extracting(Step::id).doesNotContain("keepalived/k8s-node1");
+    assertThat(((ShareAddress) action(plan, "share-address/k8s-node2")).addresses())
+        .containsExactly(ADDRESS);
+    assertThat(plan.notes().toString()).contains("only the API's instance, not of-10.200.70.99");
+  }
+
+  @Test
+  void instancesOfOneGroupMoveTogetherUnlessTheyListPeers() {
+    for (Optional<List<String>> peers :
+        List.of(Optional.<List<String>>empty(), Optional.of(List.of("10.200.70.19")))) {
+      first(it ->
+          it.instances =
+              Stream.of(ADDRESS, "fd00::10")
+                  .map(address ->
+                      new Vrrp(
+                          address, Optional.of("both"), List.of(address), peers, Optional.empty()))
+                  .toList());
+      if (peers.isPresent()) {
+        Plans.assertRefused(plan(), "several instances");
+      } else {
+        assertThat(((ShareAddress) action(plan(), "share-address/k8s-node2")).addresses())
+            .containsExactly(ADDRESS, "fd00::10");
+      }
+    }
+  }
+
+  @Test
   void aHaproxyThatHasTheNamesOfNodesIsKnownAsWell() {
-    front(
-        new ApiFront(
-            Set.of("haproxy"), BOTH, List.of("k8s-node1:6443"), List.of(), List.of(), List.of()));
+    first(it -> it.servers = List.of("k8s-node1:6443"));
 
     assertThat(plan().steps()).extracting(Step::id).contains("haproxy/k8s-node1");
   }
 
   @Test
   void programsThatServeSomethingElseAreLeftAlone() {
-    front(
-        new ApiFront(
-            BOTH,
-            BOTH,
-            List.of("10.200.70.11:30080"),
-            List.of("10.200.70.99"),
-            List.of(),
-            List.of()));
+    first(it -> {
+      it.servers = List.of("10.200.70.11:30080");
+      it.instances = List.of(multicast("web", "10.200.70.99"));
+    });
 
     assertThat(plan().steps().stream().map(step -> step.action().kind()))
         .doesNotContain("haproxy", "share-address", "packages");
+  }
+
+  @Test
+  void aHaproxyOfTheApiMakesNoKeepalivedTheApis() {
+    first(it -> it.instances = List.of(multicast("web", "10.200.70.99")));
+
+    Plan plan = plan();
+
+    assertThat(((ShareAddress) action(plan, "share-address/k8s-node2")).parts())
+        .containsExactly("haproxy");
+    assertThat(action(plan, "packages/k8s-node2"))
+        .isEqualTo(new Action.InstallPackages(Map.of("haproxy", "")));
+    assertThat(plan.notes().toString()).contains("load balancer", "it is left alone");
+  }
+
+  @Test
+  void anAddressIsKnownAsTheEndpointByItsNameInDns() {
+    cluster.endpoint = Optional.of("api.example.org:8443");
+    for (int number : new int[] {2, 3}) {
+      cluster.seen(
+          "k8s-node" + number,
+          10 + number,
+          facts -> facts.reaches.put("api.example.org:8443", Reach.OPEN));
+    }
+    first(it -> it.names = Map.of("api.example.org", List.of(ADDRESS)));
+
+    assertThat(((ShareAddress) action(plan(), "share-address/k8s-node2")).parts())
+        .containsExactly("haproxy", "keepalived");
+  }
+
+  @Test
+  void realServersAreLeftToTheOperatorWithAWord() {
+    first(it -> {
+      it.parts = Set.of("keepalived");
+      it.servers = List.of();
+    });
+    assertThat(plan().notes().toString()).contains("listens at the endpoint's port on k8s-node1");
+
+    first(it -> it.realServers = servers(1));
+    assertThat(plan().notes().toString()).contains("real_server");
+
+    OnHost stays =
+        files(
+            front(it -> {
+              it.servers = servers(1, 2, 3);
+              it.realServers = servers(1, 2, 3);
+              it.singledOut = servers(1);
+            }));
+    assertThat(without("k8s-node1", false, Map.of("k8s-node2", stays)).notes().toString())
+        .contains("First take those of the leaving hosts out", "to a leaving host alone");
+  }
+
+  private static ApiFront unclear(String... about) {
+    return front(it -> {
+      it.servers = servers(1, 2, 3);
+      it.unclear = List.of(new Unclear("/etc/x.conf:7", "why", "change it", List.of(about)));
+    });
+  }
+
+  @Test
+  void whatIsNotUnderstoodIsRefusedWhereItMayConcernTheApi() {
+    cluster.front("k8s-node1", unclear("10.200.70.11:30080"));
+    assertThat(plan().refusals()).isEmpty();
+
+    cluster.front("k8s-node1", unclear("10.200.70.11:6443"));
+    Plans.assertRefused(plan(), "k8s-node1: /etc/x.conf:7 is not understood");
+    Plans.assertRefused(
+        without("k8s-node1", false, Map.of("k8s-node2", files(unclear()))),
+        "k8s-node2: /etc/x.conf:7 is not understood");
+  }
+
+  @Test
+  void aDeadHostIsRemovedAllTheSame() {
+    Plan plan =
+        without(
+            "k8s-node1", true, Map.of("k8s-node2", files(unclear()), "k8s-node3", balancing(1, 3)));
+
+    assertThat(plan.refusals()).isEmpty();
+    assertThat(plan.steps())
+        .extracting(Step::id)
+        .contains("haproxy/k8s-node3")
+        .doesNotContain("haproxy/k8s-node2");
+    assertThat(plan.notes().toString()).contains("/etc/x.conf:7", "by hand");
+  }
+
+  @Test
+  void oneThatLeavesIsNoPeerOnASecondNetworkAnyMore() {
+    cluster.seen("k8s-node1", 11, facts -> facts.addresses = Set.of("10.200.70.11", "192.168.5.1"));
+    Map<String, OnHost> hosts = new HashMap<>();
+    for (int number : new int[] {2, 3}) {
+      Vrrp api =
+          unicast(ADDRESS, "192.168.5." + number, "192.168.5.1", "192.168.5." + (5 - number));
+      hosts.put("k8s-node" + number, files(front(it -> it.instances = List.of(api))));
+    }
+
+    KeepalivedPeers told =
+        (KeepalivedPeers) action(without("k8s-node1", false, hosts), "keepalived/k8s-node2");
+
+    assertThat(told.peers()).containsExactly("192.168.5.3");
+    assertThat(told.gone()).contains("192.168.5.1");
   }
 
   /// It may have the address, and would not be told of the new one.
@@ -187,11 +391,10 @@ class ApiFrontsTest {
 
   @Test
   void whileTwoHostsHaveTheAddressNobodyJoins() {
-    ApiFront holding =
-        new ApiFront(BOTH, BOTH, servers(1, 2), List.of(ADDRESS), List.of(), List.of(ADDRESS));
+    ApiFront holding = front(it -> it.held = List.of(ADDRESS));
     joined(2);
     cluster.controlPlane("k8s-node2", List.of());
-    front(holding);
+    cluster.front("k8s-node1", holding);
     assertThat(plan().refusals()).isEmpty();
 
     cluster.front("k8s-node2", holding);
@@ -201,9 +404,7 @@ class ApiFrontsTest {
 
   @Test
   void aHaproxyWhoseServersNobodyKnowsIsLeftToItsOperator() {
-    front(
-        new ApiFront(
-            BOTH, BOTH, List.of("cp.example.org:6443"), List.of(ADDRESS), List.of(), List.of()));
+    first(it -> it.servers = List.of("cp.example.org:6443"));
 
     Plan plan = plan();
 
@@ -254,14 +455,11 @@ class ApiFrontsTest {
   }
 
   private static OnHost balancing(int... servers) {
-    return new OnHost.Files(
-        servers(servers),
-        Map.of(),
-        Map.of(),
-        Map.of(),
-        true,
-        List.of(),
-        new ApiFront(BOTH, BOTH, servers(servers), List.of(ADDRESS), List.of(), List.of()));
+    return files(front(it -> it.servers = servers(servers)));
+  }
+
+  private static OnHost files(ApiFront front) {
+    return new OnHost.Files(front.servers(), Map.of(), Map.of(), Map.of(), true, List.of(), front);
   }
 
   @Test

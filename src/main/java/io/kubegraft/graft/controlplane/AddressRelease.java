@@ -1,24 +1,28 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.ServedCertificate;
+import io.kubegraft.observe.front.FrontProbe;
+import io.kubegraft.observe.front.HaproxyConfig;
+import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.Output;
 import io.kubegraft.remote.PlainWords;
 import io.kubegraft.remote.Script;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
 /// Has a control plane that leaves give the API's virtual address to another one: keepalived and
 /// kube-vip are stopped there for good, and the API must answer at the address without them. If it
-/// doesn't, they are started again. haproxy is stopped last, unless it also serves something else.
+/// doesn't, they are started again. haproxy is stopped last. A program that also serves something
+/// else goes on: keepalived without the API's instance.
 public final class AddressRelease implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration MOVE_LIMIT = Duration.ofSeconds(30);
@@ -35,57 +39,101 @@ public final class AddressRelease implements Work {
 
   @Override
   public boolean check() {
-    return host.run(
-                """
-                # look for keepalived and kube-vip
-                for f in /etc/keepalived/keepalived.conf /etc/kubernetes/manifests/keepalived.y*ml \\
-                  /etc/kubernetes/manifests/kube-vip.y*ml; do [ ! -e "$f" ] || exit 1; done
-                """,
-                LIMIT)
-            .ok()
+    return keepalived().isEmpty()
+        && !(action.parts().contains(ApiFront.KUBE_VIP)
+            && host.run("# look for kube-vip\nls /etc/kubernetes/manifests/kube-vip.y*ml", LIMIT)
+                .ok())
+        && loadsDue().isEmpty()
         && !servesTheApi()
-        && !FrontFiles.hasAny(host, action.addresses())
+        && !hasAddress()
         // A run that was cut off may have stopped it before anybody else took over.
         && unanswered().isEmpty();
   }
 
+  /// Its files, if they have the API's instance, or are not understood.
+  private Optional<KeepalivedConfig> keepalived() {
+    return anyKeepalived()
+        .filter(it -> it.has(action.addresses()) || !it.unclear(action.addresses()).isEmpty());
+  }
+
+  private Optional<KeepalivedConfig> anyKeepalived() {
+    return action.parts().contains(ApiFront.KEEPALIVED)
+        ? FrontProbe.of(host).keepalived()
+        : Optional.empty();
+  }
+
+  /// Its files, if a run was cut off between taking the API's instance out and the reload.
+  private Optional<KeepalivedConfig> loadsDue() {
+    return anyKeepalived()
+        .filter(config ->
+            config.texts().keySet().stream()
+                .anyMatch(path -> FrontChange.file(host, path).isLoadDue()));
+  }
+
   private Optional<HaproxyConfig> haproxy() {
-    return host.read(HaproxyConfig.PATH)
-        .map(bytes -> new HaproxyConfig(new String(bytes, StandardCharsets.UTF_8)));
+    return FrontProbe.of(host).haproxy();
   }
 
   private boolean servesTheApi() {
     return haproxy().filter(config -> config.isOnlyOfTheApi(action.servers())).isPresent();
   }
 
+  /// On any interface: also on lo it keeps this host from reaching the others at the address.
+  private boolean hasAddress() {
+    return !host.must(
+            Script.of("look for the virtual address")
+                .arguments(action.addresses())
+                .then("for a; do ip -o addr show to \"$a\"; done"),
+            LIMIT)
+        .isBlank();
+  }
+
   @Override
   public String act(Progress progress) {
-    progress.at("stopping keepalived");
-    Output stopped =
-        host.run(
-            Script.of("give the virtual address up", "graft/controlplane/address-stop.sh")
-                .arguments(action.addresses()),
-            LIMIT);
+    Optional<KeepalivedConfig> config = keepalived().or(this::loadsDue);
+    config.ifPresent(it -> FrontChange.demandUnderstood(host, it.unclear(action.addresses())));
+    Optional<KeepalivedConfig> goesOn =
+        config.filter(
+            it -> it.hasOtherThan(action.addresses()) && Processes.runs(host, ApiFront.KEEPALIVED));
+    boolean stops = config.isPresent() && goesOn.isEmpty();
+    String parts =
+        (stops ? ApiFront.KEEPALIVED : "")
+            + (action.parts().contains(ApiFront.KUBE_VIP) ? " " + ApiFront.KUBE_VIP : "");
+    RunningKeepalived running = new RunningKeepalived(host);
+    progress.at("giving the virtual address up");
+    goesOn.ifPresent(it ->
+        running.change(
+            it, it.without(action.addresses()), () -> progress.at("reloading keepalived")));
     try {
-      if (!stopped.ok()) {
-        throw stopped.failure(host.name());
-      }
+      host.must(
+          Script.of("give the virtual address up", "graft/controlplane/address-stop.sh")
+              .with("parts", parts)
+              .arguments(action.addresses()),
+          LIMIT);
       new Waiting(MOVE_LIMIT, PAUSE, progress)
           .until(this::unanswered, Code.VIRTUAL_ADDRESS, Next.kubegraft("status").thenApply());
     } catch (RuntimeException e) {
-      host.run(Script.of("start keepalived again", "graft/controlplane/address-again.sh"), LIMIT);
+      host.run(
+          Script.of("start keepalived again", "graft/controlplane/address-again.sh")
+              .with("parts", parts),
+          LIMIT);
+      goesOn.ifPresent(it -> running.change(it.without(action.addresses()), it, () -> {}));
       throw e;
     }
-    host.must(
-        """
-        # put keepalived's configuration aside
-        f=/etc/keepalived/keepalived.conf
-        [ ! -e $f ] || mv $f $f.removed
-        """,
-        LIMIT);
+    if (stops) {
+      host.must(
+          """
+          # put keepalived's configuration aside
+          f=/etc/keepalived/keepalived.conf
+          mv $f $f.removed && rm -f $f.kubegraft-loaded
+          """,
+          LIMIT);
+    }
+    String done =
+        "another control plane has the address"
+            + (goesOn.isPresent() ? "; keepalived stays for its other addresses" : "");
     if (!servesTheApi()) {
-      return "another control plane has the address"
-          + (haproxy().isPresent() ? "; haproxy stays, it serves others, too" : "");
+      return done + (haproxy().isPresent() ? "; haproxy stays, it serves others, too" : "");
     }
     progress.at("stopping haproxy");
     host.must(
@@ -93,10 +141,11 @@ public final class AddressRelease implements Work {
         # stop haproxy for good
         systemctl disable --now haproxy.service 2>/dev/null
         rm -f /etc/kubernetes/manifests/haproxy.yaml /etc/kubernetes/manifests/haproxy.yml
-        mv /etc/haproxy/haproxy.cfg /etc/haproxy/haproxy.cfg.removed
+        f=/etc/haproxy/haproxy.cfg
+        [ ! -e $f ] || mv $f $f.removed
         """,
         LIMIT);
-    return "another control plane has the address";
+    return done;
   }
 
   private Optional<String> unanswered() {

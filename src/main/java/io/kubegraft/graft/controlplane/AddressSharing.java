@@ -7,6 +7,10 @@ import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.front.FrontProbe;
+import io.kubegraft.observe.front.HaproxyConfig;
+import io.kubegraft.observe.front.HostAddress;
+import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -23,6 +27,7 @@ import java.util.Optional;
 ///    otherwise it would take it, too.
 /// 3. It is watched for some seconds. If two hosts have the address after all, keepalived is
 ///    stopped here at once.
+/// 4. keepalived itself must say that it has its peers, and could take the address over.
 public final class AddressSharing implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration REACH_LIMIT = Duration.ofSeconds(60);
@@ -48,12 +53,16 @@ public final class AddressSharing implements Work {
   public boolean check() {
     return files.wanted().stream().allMatch(file -> file.isOn(newcomer))
         && stopped().isEmpty()
-        && !isTaken();
+        && !isTaken()
+        && (!has(ApiFront.KEEPALIVED) || unable().isEmpty());
   }
 
   @Override
   public String act(Progress progress) {
     List<Wanted> wanted = files.wanted();
+    if (has(ApiFront.KEEPALIVED) && Processes.runs(newcomer, ApiFront.KEEPALIVED)) {
+      FrontProbe.of(newcomer).keepalived().ifPresent(this::demandNoOtherInstance);
+    }
     progress.at("writing the configuration");
     wanted.stream().filter(file -> !file.isManifest()).forEach(this::write);
     if (has(ApiFront.HAPROXY)) {
@@ -63,12 +72,16 @@ public final class AddressSharing implements Work {
       awaitServers(progress);
     }
     if (has(ApiFront.KEEPALIVED)) {
+      KeepalivedConfig config = KeepalivedUpdate.config(newcomer, action.addresses());
+      demandNoOtherInstance(config);
       progress.at("listening for the host that has the virtual address");
-      demandHeard();
+      demandHeard(config);
       progress.at("starting keepalived");
       start(ApiFront.KEEPALIVED, wanted);
       progress.at("watching that only one host has the virtual address");
       watch(progress);
+      progress.at("asking keepalived whether it could take the address over");
+      awaitAble(progress);
     }
     if (has(ApiFront.KUBE_VIP)) {
       start(ApiFront.KUBE_VIP, wanted);
@@ -80,12 +93,29 @@ public final class AddressSharing implements Work {
     return action.parts().contains(part);
   }
 
+  private void demandNoOtherInstance(KeepalivedConfig config) {
+    if (config.hasOtherThan(action.addresses())) {
+      throw new StepException(
+          Code.VIRTUAL_ADDRESS,
+          "%s: its keepalived has an instance for another address than %s, in %s; it was left as it is"
+              .formatted(
+                  newcomer.name(), addresses(), String.join(" or ", config.texts().keySet())),
+          Next.words(
+                  "take that instance out on "
+                      + newcomer.name()
+                      + ", and put it back when the host has been added")
+              .thenApply());
+    }
+  }
+
   private void write(Wanted file) {
     if (file.isOn(newcomer)) {
       return;
     }
     if (newcomer.read(file.path()).isPresent()) {
-      new ManagedFile(newcomer, file.path(), Code.PROXY).backUp();
+      // A kubelet takes whatever lies among the manifests for a pod.
+      new ManagedFile(newcomer, file.path(), Code.PROXY)
+          .backUpAs(file.path().replace("/etc/kubernetes/manifests/", "/etc/kubernetes/"));
     }
     file.write(newcomer);
   }
@@ -124,23 +154,22 @@ public final class AddressSharing implements Work {
     }
   }
 
+  /// Which files a haproxy reads is in its unit, which is the host's own.
   private void awaitServers(Progress progress) {
-    HaproxyConfig config = new HaproxyConfig(newcomer.readText(HaproxyConfig.PATH).orElse(""));
-    if (config.dealsOut(action.servers())) {
-      config
-          .listens(action.servers())
-          .ifPresent(listens ->
-              new Waiting(REACH_LIMIT, PAUSE, progress)
-                  .until(
-                      () ->
-                          new ReachedServers(newcomer, action.servers().values())
-                              .missingThrough(listens),
-                      Code.PROXY,
-                      Next.on(newcomer.name(), "journalctl -n 20 -u haproxy")));
+    HaproxyConfig config = HaproxyUpdate.config(newcomer);
+    if (!config.isOfTheApi(action.servers()) && files.donorLeadsToServers()) {
+      throw new StepException(
+          Code.PROXY,
+          "%s: its haproxy reads only %s, and the API's backend is in another file"
+              .formatted(newcomer.name(), String.join(", ", config.texts().keySet())),
+          Next.on(action.donor(), "systemctl status haproxy")
+              .as("shows its -f options; give haproxy on " + newcomer.name() + " the same")
+              .thenApply());
     }
+    HaproxyUpdate.await(newcomer, config, action.servers(), progress);
   }
 
-  private void demandHeard() {
+  private void demandHeard(KeepalivedConfig config) {
     Optional<Host> holder = others.stream().filter(this::hasAddress).findFirst();
     // VRRP of IPv6 is not listened for: the watch afterwards has to do.
     if (holder.isEmpty()
@@ -148,7 +177,7 @@ public final class AddressSharing implements Work {
         || action.addresses().stream().allMatch(address -> address.contains(":"))) {
       return;
     }
-    String own = FrontFiles.interfaceOf(newcomer, action.to().address());
+    String own = config.link(action.addresses()).orElse("");
     if (newcomer
             .run(
                 Script.of("listen for VRRP", "graft/controlplane/vrrp-heard.sh")
@@ -171,11 +200,9 @@ public final class AddressSharing implements Work {
   }
 
   private List<String> ownAddresses(Host host) {
-    return host.must(
-            "# list addresses\nip -o -4 addr show scope global | sed 's/.* inet \\([^ /]*\\).*/\\1/'",
-            LIMIT)
-        .lines()
-        .filter(address -> !action.addresses().contains(address))
+    return HostAddress.of(host).stream()
+        .map(HostAddress::address)
+        .filter(address -> !address.contains(":") && !action.addresses().contains(address))
         .toList();
   }
 
@@ -197,10 +224,7 @@ public final class AddressSharing implements Work {
             Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"));
     for (int look = 0; look < LOOKS; look++) {
       if (isTaken()) {
-        newcomer.must(
-            "# stop keepalived\nsystemctl disable --now keepalived.service 2>/dev/null;"
-                + " rm -f /etc/kubernetes/manifests/keepalived.y*ml",
-            LIMIT);
+        stopKeepalived();
         throw new StepException(
             Code.VIRTUAL_ADDRESS,
             newcomer.name()
@@ -218,8 +242,31 @@ public final class AddressSharing implements Work {
     }
   }
 
+  private void awaitAble(Progress progress) {
+    Next next = new RunningKeepalived(newcomer).next();
+    new Waiting(REACH_LIMIT, PAUSE, progress)
+        .stillMissing(this::unable, next)
+        .ifPresent(why -> {
+          stopKeepalived();
+          throw new StepException(Code.VIRTUAL_ADDRESS, why + "; it was stopped here", next);
+        });
+  }
+
+  private Optional<String> unable() {
+    return new RunningKeepalived(newcomer)
+        .lack(action.addresses(), action.peers(), List.of(), true);
+  }
+
+  private void stopKeepalived() {
+    newcomer.must(
+        "# stop keepalived\nsystemctl disable --now keepalived.service 2>/dev/null;"
+            + " rm -f /etc/kubernetes/manifests/keepalived.y*ml",
+        LIMIT);
+  }
+
   private boolean hasAddress(Host host) {
-    return FrontFiles.hasAny(host, action.addresses());
+    return HostAddress.of(host).stream()
+        .anyMatch(it -> HostAddress.isAmong(it.address(), action.addresses()));
   }
 
   private String addresses() {

@@ -1,7 +1,11 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.graft.copy.Rewrite;
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.front.HaproxyConfig;
+import io.kubegraft.observe.front.HostAddress;
+import io.kubegraft.observe.front.KeepalivedConfig;
+import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -13,9 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// The files of a donor's haproxy, keepalived and kube-vip, as a new control plane gets them. They
 /// may hold passwords and keys, so they pass through memory only.
@@ -23,7 +30,6 @@ final class FrontFiles {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
-  private static final Pattern BIND = Pattern.compile("(?m)^\\s*bind\\s.*$");
 
   private final Host donor;
   private final Host newcomer;
@@ -65,10 +71,27 @@ final class FrontFiles {
   }
 
   List<Wanted> wanted() {
-    Rewrite rewrite = new Rewrite(action.from(), action.to());
-    String from = interfaceOf(donor, action.from().address());
-    String to = interfaceOf(newcomer, action.to().address());
+    Counterparts own = new Counterparts(donor, newcomer, action);
+    Map<String, String> parsed = new LinkedHashMap<>();
+    List<String> words = new ArrayList<>();
+    if (action.parts().contains(ApiFront.HAPROXY)) {
+      HaproxyConfig config = HaproxyUpdate.config(donor);
+      FrontChange.demandUnderstood(donor, config.unclear(action.servers()));
+      parsed.putAll(
+          config.ofAnother(own::identity).leadingTo(action.servers(), action.servers()).texts());
+    }
+    Set<String> ofOthers = new HashSet<>();
+    if (action.parts().contains(ApiFront.KEEPALIVED)) {
+      KeepalivedConfig whole = KeepalivedUpdate.config(donor, action.addresses());
+      KeepalivedConfig config = keepalived(whole.only(action.addresses()), own);
+      parsed.putAll(config.texts());
+      ofOthers.addAll(whole.texts().keySet());
+      config.commands().forEach(command -> words.addAll(mayBeFiles(command)));
+    }
     List<Wanted> files = new ArrayList<>();
+    parsed.forEach((path, text) -> files.add(new Wanted(path, bytes(text), donor.modeOf(path))));
+    Set<String> done = new HashSet<>(parsed.keySet());
+    done.addAll(ofOthers);
     List<String> needs = new ArrayList<>();
     for (String line :
         donor
@@ -76,24 +99,51 @@ final class FrontFiles {
                 Script.of(
                         "list the files of haproxy and keepalived",
                         "graft/controlplane/front-files.sh")
-                    .arguments(action.parts()),
+                    .with("parts", String.join(" ", action.parts()))
+                    .arguments(words),
                 LIMIT)
             .lines()
             .toList()) {
+      String path = line.substring(line.indexOf(' ') + 1);
       if (line.startsWith("needs ")) {
-        needs.add(line.substring("needs ".length()));
-        continue;
+        needs.add(path);
+      } else if (done.add(path) && !(line.startsWith("called ") && hasItsOwn(path))) {
+        files.add(new Wanted(path, content(path, own), donor.modeOf(path)));
       }
-      byte[] content =
-          donor
-              .read(line)
-              .orElseThrow(() ->
-                  new StepException(
-                      Code.COPY_FAILED, donor.name() + ": " + line + " was deleted", Next.apply()));
-      files.add(new Wanted(line, own(line, content, rewrite, from, to), donor.modeOf(line)));
     }
     demand(needs);
     return files;
+  }
+
+  boolean donorLeadsToServers() {
+    return HaproxyUpdate.config(donor).isOfTheApi(action.servers());
+  }
+
+  /// Neither itself nor a name is a peer: keepalived takes only addresses.
+  private KeepalivedConfig keepalived(KeepalivedConfig donors, Counterparts own) {
+    List<String> itself = own.addresses();
+    return donors
+        .ofAnother(own::all, own::address)
+        .withPeers(
+            action.addresses(),
+            action.peers(),
+            donors.instances(List.of()).stream()
+                .flatMap(instance -> instance.peers().orElse(List.of()).stream())
+                .filter(peer -> !Addresses.isAddress(peer) || HostAddress.isAmong(peer, itself))
+                .toList());
+  }
+
+  /// The program, and every absolute path.
+  private static List<String> mayBeFiles(List<String> command) {
+    return Stream.concat(
+            command.stream().limit(1).filter(word -> word.matches("[A-Za-z][\\w.+-]*")),
+            command.stream().filter(word -> word.startsWith("/")))
+        .toList();
+  }
+
+  /// It may be the new host's kubectl, or its certificate.
+  private boolean hasItsOwn(String path) {
+    return newcomer.run("# look for a file\ntest -e " + Shell.quote(path), LIMIT).ok();
   }
 
   private void demand(List<String> programs) {
@@ -119,63 +169,25 @@ final class FrontFiles {
     }
   }
 
-  private byte[] own(String path, byte[] content, Rewrite rewrite, String from, String to) {
-    String text = new String(content, StandardCharsets.UTF_8);
-    if (path.equals(HaproxyConfig.PATH)) {
-      String bound =
-          BIND.matcher(text)
-              .replaceAll(line -> Matcher.quoteReplacement(rewrite.apply(line.group())));
-      return bytes(new HaproxyConfig(bound).leadingTo(action.servers()));
-    }
-    if (path.equals(KeepalivedConfig.PATH)) {
-      String own = KeepalivedConfig.ofNewcomer(text, rewrite, it -> withInterface(it, from, to));
+  private byte[] content(String path, Counterparts own) {
+    byte[] content =
+        donor
+            .read(path)
+            .orElseThrow(() ->
+                new StepException(
+                    Code.COPY_FAILED, donor.name() + ": " + path + " was deleted", Next.apply()));
+    String text = new String(content, StandardCharsets.ISO_8859_1);
+    if (path.startsWith(MANIFESTS)) {
+      // Only the first control plane has the other one.
       return bytes(
-          new KeepalivedConfig(own).withPeers(action.peers(), List.of(action.to().address())));
+          own.all(text).replace("/etc/kubernetes/super-admin.conf", "/etc/kubernetes/admin.conf"));
     }
-    // Only the first control plane has the other one.
-    return path.startsWith(MANIFESTS)
-        ? bytes(
-            withInterface(rewrite.apply(text), from, to)
-                .replace("/etc/kubernetes/super-admin.conf", "/etc/kubernetes/admin.conf"))
-        : path.startsWith("/etc/haproxy/") ? content : bytes(rewrite.apply(text));
+    return path.startsWith("/etc/haproxy/") || text.indexOf(0) >= 0
+        ? content
+        : bytes(own.all(text));
   }
 
   private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
-
-  static String withInterface(String text, String from, String to) {
-    return Pattern.compile("(?<![A-Za-z0-9_.-])" + Pattern.quote(from) + "(?![A-Za-z0-9_.-])")
-        .matcher(text)
-        .replaceAll(Matcher.quoteReplacement(to));
-  }
-
-  /// Whether the host has one of the addresses now.
-  static boolean hasAny(Host host, List<String> addresses) {
-    return !addresses.isEmpty()
-        && !host.must(
-                "# look for the virtual address\nfor a in "
-                    + Shell.words(addresses)
-                    + "; do ip -o addr show to \"$a\"; done",
-                LIMIT)
-            .isBlank();
-  }
-
-  /// The network interface that has the address.
-  static String interfaceOf(Host host, String address) {
-    String found =
-        host.must(
-                "# find the interface of an address\nip -o addr show to "
-                    + Shell.quote(address)
-                    + " | sed -n '1s/^[0-9]*: *\\([^ ]*\\).*/\\1/p'",
-                LIMIT)
-            .strip();
-    if (found.isEmpty()) {
-      throw new StepException(
-          Code.VIRTUAL_ADDRESS,
-          host.name() + ": no network interface has the address " + address,
-          Next.on(host.name(), "ip addr"));
-    }
-    return found;
+    return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 }

@@ -1,62 +1,67 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.front.FrontProbe;
+import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.step.ControlPlaneAction.KeepalivedPeers;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.List;
 
-/// Tells a host's keepalived of peers that come or go, where it has a list of them.
+/// Tells the API's instance in a host's keepalived of peers that come or go. Done is: keepalived
+/// itself says that it has them. Reading its files once more does no harm, so there is no `check`.
 public final class KeepalivedUpdate implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration PAUSE = Duration.ofMillis(300);
 
   private final Host host;
   private final KeepalivedPeers action;
-  private final ManagedFile file;
+  private final RunningKeepalived keepalived;
 
   public KeepalivedUpdate(Host host, KeepalivedPeers action) {
     this.host = host;
     this.action = action;
-    this.file = new ManagedFile(host, KeepalivedConfig.PATH, Code.PROXY).mounted();
-  }
-
-  /// Nobody can tell whether it has read its file: `check` leaves it to `act`, and reading it once
-  /// more does no harm.
-  private String wanted() {
-    return new KeepalivedConfig(text()).withPeers(action.peers(), action.gone());
+    this.keepalived = new RunningKeepalived(host);
   }
 
   @Override
   public String act(Progress progress) {
-    if (!text().equals(wanted())) {
-      progress.at("writing keepalived.conf");
-      file.backUp();
-    }
-    file.change(
-        wanted(),
-        () -> {
-          progress.at("reloading keepalived");
-          host.must(
-              Script.of("reload keepalived", "graft/controlplane/keepalived-reload.sh"), LIMIT);
-        });
+    KeepalivedConfig config = config(host, action.addresses());
+    progress.at("writing keepalived.conf");
+    keepalived.change(
+        config,
+        config.withPeers(action.addresses(), action.peers(), action.gone()),
+        () -> progress.at("reloading keepalived"));
     return "keepalived knows " + String.join(", ", action.peers());
   }
 
-  private String text() {
-    return file.text();
+  /// Files that are understood, and have an instance for these addresses.
+  static KeepalivedConfig config(Host host, List<String> addresses) {
+    KeepalivedConfig config =
+        FrontProbe.of(host)
+            .keepalived()
+            .filter(found -> found.has(addresses))
+            .orElseThrow(() ->
+                new StepException(
+                    Code.VIRTUAL_ADDRESS,
+                    "%s: no vrrp_instance of %s has %s any more"
+                        .formatted(
+                            host.name(), KeepalivedConfig.PATH, String.join(", ", addresses)),
+                    Next.plan()));
+    FrontChange.demandUnderstood(host, config.unclear(addresses));
+    return config;
   }
 
   @Override
   public void verify(Progress progress) {
-    if (!text().equals(wanted())) {
-      throw new StepException(
-          Code.PROXY,
-          host.name() + ": " + KeepalivedConfig.PATH + " does not have what was just written",
-          Next.on(host.name(), "grep -A 9 unicast_peer " + KeepalivedConfig.PATH));
-    }
+    new Waiting(LIMIT, PAUSE, progress)
+        .until(
+            () -> keepalived.lack(action.addresses(), action.peers(), action.gone(), false),
+            Code.PROXY,
+            keepalived.next());
   }
 }

@@ -4,6 +4,7 @@ import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.front.HaproxyConfig;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateProxy;

@@ -8,6 +8,7 @@ import io.kubegraft.remote.Output;
 import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import java.io.ByteArrayInputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 /// link stays a link.
 ///
 /// Where a program has to load the change, a copy of the file as it is loaded lies beside it until
-/// then. Probes read that copy in the file's place (disk.sh, front.sh), so after a run that was
+/// then. Probes read that copy in the file's place (disk.sh, files.sh), so after a run that was
 /// killed in between the next plan has the step again.
 public final class ManagedFile {
   public static final String LOADED = ".kubegraft-loaded";
@@ -41,7 +42,8 @@ public final class ManagedFile {
   }
 
   /// For a file that a container may have mounted by itself. It is written into, not replaced, or
-  /// the container would go on with the old one.
+  /// the container would go on with the old one. Its text has one character for each byte: people
+  /// write comments in any encoding.
   public ManagedFile mounted() {
     return new ManagedFile(host, path, code, true);
   }
@@ -51,12 +53,17 @@ public final class ManagedFile {
   }
 
   public String text() {
-    return host.readText(path)
+    return host.read(path)
+        .map(bytes -> new String(bytes, charset()))
         .orElseThrow(() ->
             new StepException(
                 code,
                 host.name() + ": there is no " + path,
                 Next.on(host.name(), "ls -l " + Shell.word(path)).thenApply()));
+  }
+
+  private Charset charset() {
+    return inPlace ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8;
   }
 
   boolean isLink() {
@@ -68,7 +75,8 @@ public final class ManagedFile {
     backUpAs(path);
   }
 
-  void backUpAs(String name) {
+  /// The same beside another name.
+  public void backUpAs(String name) {
     host.must(
         script("save " + path)
             .with("name", name)
@@ -78,7 +86,7 @@ public final class ManagedFile {
 
   /// Whole or not at all.
   public void replace(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = text.getBytes(charset());
     if (inPlace) {
       Output output =
           host.feed(

@@ -1,9 +1,11 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.ObserveException;
+import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -30,7 +32,8 @@ public final class ControlPlaneProbe {
   private ControlPlaneProbe() {}
 
   public static ControlPlaneModel read(Host host) {
-    return parse(host.name(), host.must(script(), LIMIT));
+    String output = host.must(script(), LIMIT);
+    return parse(host.name(), output, FrontProbe.read(host, output.lines().toList()));
   }
 
   static String script() {
@@ -42,7 +45,7 @@ public final class ControlPlaneProbe {
         .text();
   }
 
-  static ControlPlaneModel parse(String host, String output) {
+  static ControlPlaneModel parse(String host, String output, ApiFront front) {
     List<String> lines = output.lines().toList();
     if (lines.isEmpty() || !lines.getLast().equals("end")) {
       throw new ObserveException(
@@ -106,7 +109,7 @@ public final class ControlPlaneProbe {
         kubectl,
         components,
         patches,
-        FrontLines.in(lines));
+        front);
   }
 
   private static Component.Name component(String program) {

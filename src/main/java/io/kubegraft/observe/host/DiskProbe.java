@@ -3,6 +3,7 @@ package io.kubegraft.observe.host;
 import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.io.ByteArrayInputStream;
@@ -30,7 +31,7 @@ public final class DiskProbe {
   private DiskProbe() {}
 
   public static OnHost read(Host host) {
-    return parse(host.name(), host.must(script(), LIMIT));
+    return parse(host, host.must(script(), LIMIT));
   }
 
   private static String script() {
@@ -39,7 +40,7 @@ public final class DiskProbe {
         .text();
   }
 
-  static OnHost parse(String host, String output) {
+  static OnHost parse(Host host, String output) {
     List<String> lines = output.lines().toList();
     if (lines.isEmpty() || !lines.getLast().equals("end")) {
       return new OnHost.NotSeen("reading its configuration files stopped early");
@@ -63,7 +64,7 @@ public final class DiskProbe {
         default -> {}
       }
     }
-    ApiFront front = FrontLines.in(lines);
+    ApiFront front = FrontProbe.read(host, lines);
     boolean haproxy = upstreams.isEmpty() && !front.servers().isEmpty();
     return new OnHost.Files(
         haproxy ? front.servers() : upstreams, kubeconfigs, peers, ends, haproxy, services, front);

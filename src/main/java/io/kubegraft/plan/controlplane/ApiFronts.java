@@ -27,16 +27,16 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Control planes that stand before the API themselves: a virtual address that keepalived or
 /// kube-vip moves between them, and a haproxy on each that leads to all API servers.
@@ -47,14 +47,16 @@ public final class ApiFronts {
   private final ClusterSpec spec;
   private final ClusterState state;
 
-  /// Where the cluster's endpoint leads.
-  private final Set<String> endpoint;
-
   /// API servers that leave, host:port by name.
   private final Map<String, String> former;
 
   /// By inventory name; only those that take part.
-  private final NavigableMap<String, ApiFront> fronts = new TreeMap<>();
+  private final NavigableMap<String, FrontShare> fronts = new TreeMap<>();
+
+  /// The same of all control planes that were looked at.
+  private final NavigableMap<String, FrontShare> seen = new TreeMap<>();
+
+  private final VrrpPeers peers;
 
   /// Control planes that were not looked at.
   private final List<String> unread;
@@ -67,9 +69,19 @@ public final class ApiFronts {
       Map<String, String> former) {
     this.spec = spec;
     this.state = state;
-    this.endpoint = new HashSet<>(endpoint);
     this.former = Map.copyOf(former);
-    Endpoint.balancer(state).map(HostPort::host).ifPresent(this.endpoint::add);
+    List<String> names = new ArrayList<>(endpoint);
+    state
+        .settings()
+        .controlPlaneEndpoint()
+        .map(HostPort::host)
+        .ifPresent(name -> {
+          names.add(name);
+          found.values().forEach(it -> names.addAll(it.names().getOrDefault(name, List.of())));
+        });
+    String port = state.settings().controlPlaneEndpoint().map(HostPort::port).orElse("");
+    Map<String, String> known = new TreeMap<>(former);
+    known.putAll(Proxies.named(spec, state, List.of()));
     this.unread =
         Newcomers.liveControlPlanes(spec, state).stream()
             .map(HostSpec::name)
@@ -77,9 +89,11 @@ public final class ApiFronts {
             .toList();
     for (HostSpec host : Newcomers.liveControlPlanes(spec, state)) {
       Optional.ofNullable(found.get(host.name()))
-          .filter(this::isOfTheApi)
-          .ifPresent(front -> fronts.put(host.name(), front));
+          .ifPresent(front -> seen.put(host.name(), new FrontShare(front, names, port, known)));
     }
+    fronts.putAll(seen);
+    fronts.values().removeIf(share -> share.parts().isEmpty());
+    this.peers = new VrrpPeers(spec, state, fronts);
   }
 
   /// As control planes were read that new ones join.
@@ -117,6 +131,7 @@ public final class ApiFronts {
     ApiFronts read = new ApiFronts(spec, state, found, references.endpoint(), former);
     read.fronts.values().stream()
         .findFirst()
+        .map(share -> share.front().onAnotherHost())
         .ifPresent(front ->
             Newcomers.liveControlPlanes(spec, state).stream()
                 .filter(host -> !references.hosts().containsKey(host.name()))
@@ -124,36 +139,30 @@ public final class ApiFronts {
     return new ApiFronts(spec, state, found, references.endpoint(), former);
   }
 
-  /// Others may use these programs for something else: then no server is an API server, and no
-  /// address is the cluster's endpoint.
-  private boolean isOfTheApi(ApiFront front) {
-    return leadsToServers(front) || front.addresses().stream().anyMatch(endpoint::contains);
-  }
-
-  private boolean leadsToServers(ApiFront front) {
-    Map<String, String> known = new TreeMap<>(former);
-    known.putAll(Proxies.named(spec, state, List.of()));
-    return servers(front, known).stream().anyMatch(known::containsValue);
-  }
-
-  /// host:port by address, also where a haproxy has the name of a node.
-  private static Set<String> servers(ApiFront front, Map<String, String> known) {
-    return front.servers().stream()
-        .map(server ->
-            Optional.ofNullable(known.get(HostPort.host(server)))
-                .filter(address -> HostPort.port(address).equals(HostPort.port(server)))
-                .orElse(server))
-        .collect(Collectors.toSet());
-  }
-
   /// Whether the cluster's endpoint is theirs, so that nobody else has to be told of anything.
   public boolean haveEndpoint() {
-    return fronts.values().stream().anyMatch(ApiFront::movesAddress);
+    return fronts.values().stream().anyMatch(FrontShare::movesAddress);
+  }
+
+  /// Why these control planes may not join.
+  public Optional<Refusal> againstJoining(List<Graft> newcomers) {
+    return unclear()
+        .or(this::unseen)
+        .or(this::split)
+        .or(() -> model().flatMap(model -> peers.withoutAddress(model, newcomers)));
+  }
+
+  /// Why no control plane may come or go: it is not known how the others would be told.
+  public Optional<Refusal> unclear() {
+    return seen.entrySet().stream()
+        .flatMap(each -> UnclearFiles.refusal(each.getKey(), each.getValue().unclear()).stream())
+        .findFirst()
+        .or(peers::tooMany);
   }
 
   /// Why no control plane may join: one that was not looked at may have the address, and would not
   /// be told of the new one. Then two hosts would have it.
-  public Optional<Refusal> unseen() {
+  private Optional<Refusal> unseen() {
     return !haveEndpoint() || unread.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -171,10 +180,12 @@ public final class ApiFronts {
   }
 
   /// Why no control plane may join: those that are there don't hear each other.
-  public Optional<Refusal> split() {
+  private Optional<Refusal> split() {
     for (String address : addresses()) {
       List<String> holders =
-          fronts.keySet().stream().filter(host -> front(host).held().contains(address)).toList();
+          fronts.keySet().stream()
+              .filter(host -> share(host).front().held().contains(address))
+              .toList();
       if (holders.size() > 1) {
         return Optional.of(
             new Refusal(
@@ -190,34 +201,46 @@ public final class ApiFronts {
     return Optional.empty();
   }
 
-  /// What is left to be done by hand.
-  public Optional<Note> unknownServers() {
-    List<String> hosts =
-        fronts.entrySet().stream()
-            .filter(each ->
-                each.getValue().parts().contains(ApiFront.HAPROXY)
-                    && !leadsToServers(each.getValue()))
-            .map(Map.Entry::getKey)
-            .toList();
-    return hosts.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Note(
-                "the haproxy of "
-                    + Many.names(hosts)
-                    + " leads to servers by names that no node has: it is not changed. Add new"
-                    + " control planes to its configuration afterwards"));
+  /// What is left to be done by hand when control planes join.
+  public List<Note> notesOnJoining() {
+    return new FrontNotes(seen).joining(model());
+  }
+
+  /// The same when they leave.
+  public List<Note> notesOnLeaving(boolean offline) {
+    Map<String, String> gone = gone(Proxies.named(spec, state, List.of()));
+    List<Note> notes = new ArrayList<>(new FrontNotes(seen).leaving(gone.values()));
+    // A dead host is removed all the same.
+    unclear()
+        .map(Refusal::what)
+        .or(() ->
+            model()
+                .filter(model -> offline && peers.lists(model))
+                .flatMap(peers::elsewhere)
+                .map(own -> "a dead host can't be asked for its address in the network of " + own))
+        .ifPresent(why ->
+            notes.add(
+                new Note(
+                    why
+                        + ". Afterwards, take the removed hosts out of keepalived's unicast_peer"
+                        + " and haproxy's servers by hand, where they still are")));
+    return gone.isEmpty() ? List.of() : notes;
   }
 
   /// Packages that a new control plane needs for its part. Its system's own version will do.
   public Map<String, String> packages() {
-    return model().map(fronts::get).map(ApiFront::packages).orElse(Set.of()).stream()
-        .collect(Collectors.toMap(name -> name, _ -> ""));
+    return model().map(this::share).stream()
+        .flatMap(share ->
+            share.front().packages().entrySet().stream()
+                .filter(each -> share.parts().contains(each.getKey())))
+        .collect(Collectors.toMap(Map.Entry::getValue, _ -> "", (first, _) -> first));
   }
 
-  /// On which a new one's part is modelled.
+  /// On which a new one's part is modelled: the first that can have the address, if any can.
   private Optional<String> model() {
-    return fronts.keySet().stream().findFirst();
+    return fronts.keySet().stream()
+        .filter(host -> share(host).movesAddress() || !haveEndpoint())
+        .findFirst();
   }
 
   /// @param newcomers control planes
@@ -228,27 +251,24 @@ public final class ApiFronts {
       return List.of();
     }
     NavigableMap<String, String> servers = Proxies.named(spec, state, newcomers);
-    Set<String> addresses = new TreeSet<>();
-    fronts.keySet().forEach(host -> addresses.add(address(host)));
-    newcomers.forEach(graft -> addresses.add(HostIdentities.address(graft.host())));
     List<Step> told =
-        others(steps.in(Phase.SHARED_ADDRESS), servers, addresses, List.of(), List.of(last));
+        others(steps.in(Phase.SHARED_ADDRESS), servers, newcomers, List.of(), List.of(last));
     return newcomers.stream()
         .map(graft ->
             steps
                 .in(Phase.SHARED_ADDRESS)
                 .add(
                     graft.name(),
-                    share(graft, servers, addresses),
+                    share(graft, servers, newcomers),
                     "the API's address must be able to move to it",
                     told))
         .toList();
   }
 
   private ControlPlaneAction share(
-      Graft graft, Map<String, String> servers, Collection<String> addresses) {
+      Graft graft, Map<String, String> servers, List<Graft> newcomers) {
     String model = model().orElseThrow();
-    ApiFront front = front(model);
+    FrontShare front = share(model);
     HostSpec host = spec.host(model).orElseThrow();
     Identity from = HostIdentities.ofDonor(host, state);
     Identity to = HostIdentities.ofNewcomer(graft.host(), graft.facts(), state);
@@ -256,10 +276,10 @@ public final class ApiFronts {
         model,
         from,
         to,
-        front.parts().stream().sorted().toList(),
+        front.parts(),
         front.addresses(),
         servers,
-        front.peers().isEmpty() ? List.of() : without(addresses, to.address()),
+        peers.lists(model) ? peers.besides(graft.name(), model, newcomers) : List.of(),
         List.copyOf(fronts.keySet()));
   }
 
@@ -270,14 +290,17 @@ public final class ApiFronts {
   private List<Step> others(
       StepList.Section section,
       Map<String, String> servers,
-      Collection<String> addresses,
+      List<Graft> newcomers,
       List<String> gone,
       List<Step> before) {
     List<Step> last = before;
-    for (Map.Entry<String, ApiFront> each : fronts.entrySet()) {
+    for (Map.Entry<String, FrontShare> each : fronts.entrySet()) {
       String host = each.getKey();
-      ApiFront front = each.getValue();
-      if (leadsToServers(front)) {
+      FrontShare front = each.getValue();
+      if (!front.unclear().isEmpty()) {
+        continue;
+      }
+      if (front.leadsToServers()) {
         last =
             List.of(
                 section.add(
@@ -286,13 +309,16 @@ public final class ApiFronts {
                     "clients come to the API servers through it",
                     last));
       }
-      List<String> peers = without(addresses, address(host));
-      if (!front.peers().isEmpty()) {
+      if (peers.lists(host) && front.instances().size() == 1) {
+        List<String> listed = peers.besides(host, model().orElseThrow(), newcomers);
         last =
             List.of(
                 section.add(
                     host,
-                    new ControlPlaneAction.KeepalivedPeers(peers, gone),
+                    new ControlPlaneAction.KeepalivedPeers(
+                        front.instances().getFirst().addresses(),
+                        listed,
+                        gone.stream().filter(it -> !listed.contains(it)).toList()),
                     "its keepalived talks only to those that it lists",
                     last));
       }
@@ -324,22 +350,34 @@ public final class ApiFronts {
                     StepList.ifAny(emptied, leaver.host())));
       }
     }
-    Set<String> staying = new TreeSet<>();
-    fronts.keySet().forEach(host -> staying.add(address(host)));
     List<String> gone =
         leavers.stream()
-            .flatMap(leaver -> leaver.identity().stream())
+            .flatMap(leaver -> Stream.concat(leaver.identity().stream(), listed(leaver.host())))
             .filter(Addresses::isAddress)
+            .distinct()
             .sorted()
             .toList();
     List<Step> before =
         leavers.stream()
             .flatMap(leaver -> StepList.ifAny(emptied, leaver.host()).stream())
             .toList();
-    List<Step> told = others(steps.in(Phase.DRAIN), servers, staying, gone, before);
+    List<Step> told = others(steps.in(Phase.DRAIN), servers, List.of(), gone, before);
     if (!told.equals(before)) {
       leavers.forEach(leaver -> emptied.put(leaver.host(), told.getLast()));
     }
+  }
+
+  /// Those of a host's addresses, in any network, that another one lists as a peer.
+  private Stream<String> listed(String host) {
+    List<String> own =
+        state.facts(host).stream()
+            .flatMap(facts -> facts.addresses().stream())
+            .map(Addresses::canonical)
+            .toList();
+    return fronts.values().stream()
+        .flatMap(share -> share.instances().stream())
+        .flatMap(instance -> instance.peers().orElse(List.of()).stream())
+        .filter(peer -> own.contains(Addresses.canonical(peer)));
   }
 
   /// What runs for it on any of them.
@@ -369,15 +407,7 @@ public final class ApiFronts {
     return gone;
   }
 
-  private ApiFront front(String host) {
-    return Optional.ofNullable(fronts.get(host)).orElse(ApiFront.NONE);
-  }
-
-  private String address(String host) {
-    return spec.host(host).map(HostIdentities::address).orElse(host);
-  }
-
-  private static List<String> without(Collection<String> addresses, String own) {
-    return addresses.stream().filter(address -> !address.equals(own)).toList();
+  private FrontShare share(String host) {
+    return Objects.requireNonNull(fronts.get(host));
   }
 }

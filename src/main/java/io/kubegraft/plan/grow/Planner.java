@@ -119,11 +119,12 @@ public final class Planner {
             .ifPresent(node -> notes.addAll(NodeSteps.of(graft, node, spec, state).notes())));
     ApiFronts fronts = ApiFronts.of(spec, state, models);
     if (grafts.stream().anyMatch(Graft::becomesControlPlane)) {
-      Optional<Refusal> unsafe = fronts.unseen().or(fronts::split);
+      Optional<Refusal> unsafe =
+          fronts.againstJoining(grafts.stream().filter(Graft::becomesControlPlane).toList());
       if (unsafe.isPresent()) {
         return new Plan(List.of(), unsafe.stream().toList(), leftOut, notes, new TreeSet<>());
       }
-      fronts.unknownServers().ifPresent(notes::add);
+      notes.addAll(fronts.notesOnJoining());
     }
     boolean local =
         models.nodes().values().stream()

@@ -129,6 +129,9 @@ public final class Removal {
     VoterCount count = new VoterCount(beforeAndAfter, leavers, path);
     quorum(path).or(() -> count.refusal(leftOut)).ifPresent(refusals::add);
     ApiFronts fronts = ApiFronts.of(beforeAndAfter);
+    if (!leavers.offline() && going.stream().anyMatch(RemovedHost::isAsked)) {
+      fronts.unclear().ifPresent(refusals::add);
+    }
     if (!fronts.haveEndpoint()) {
       going.forEach(leaver -> addressLost(leaver).ifPresent(refusals::add));
     }

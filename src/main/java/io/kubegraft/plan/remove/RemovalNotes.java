@@ -42,6 +42,7 @@ final class RemovalNotes {
     notes.addAll(nodes.notes(going));
     if (going.stream().anyMatch(RemovedHost::isKnownElsewhere)) {
       notes.addAll(servers.notes());
+      notes.addAll(fronts.notesOnLeaving(leavers.offline()));
       if (!leadsToNodes() && !fronts.haveEndpoint()) {
         new BalancerHook(spec, state)
             .byHand(

@@ -504,10 +504,13 @@ public sealed interface ControlPlaneAction extends Action {
 
   /// Tells a host's keepalived of its peers, where it has a list of them.
   ///
+  /// @param addresses of the instance that is meant
   /// @param peers addresses that the list must have, its own left out
   /// @param gone addresses that it must not have
-  record KeepalivedPeers(List<String> peers, List<String> gone) implements ControlPlaneAction {
+  record KeepalivedPeers(List<String> addresses, List<String> peers, List<String> gone)
+      implements ControlPlaneAction {
     public KeepalivedPeers {
+      addresses = List.copyOf(addresses);
       peers = List.copyOf(peers);
       gone = List.copyOf(gone);
     }

@@ -1,7 +1,10 @@
 # shellcheck shell=sh
-# Takes back what address-stop.sh did.
-for f in /etc/kubernetes/removed/keepalived.y*ml /etc/kubernetes/removed/kube-vip.y*ml; do
-  [ ! -e "$f" ] || mv "$f" /etc/kubernetes/manifests/ || exit 1
+# Takes back what address-stop.sh did to $parts.
+: "${parts?}"
+for part in $parts; do
+  for f in /etc/kubernetes/removed/"$part".y*ml; do
+    [ ! -e "$f" ] || mv "$f" /etc/kubernetes/manifests/ || exit 1
+  done
+  [ "$part" != keepalived ] || [ -e /etc/kubernetes/manifests/keepalived.yaml ] ||
+    [ -e /etc/kubernetes/manifests/keepalived.yml ] || systemctl enable --now keepalived.service
 done
-[ ! -e /etc/keepalived/keepalived.conf ] || [ -e /etc/kubernetes/manifests/keepalived.yaml ] ||
-  [ -e /etc/kubernetes/manifests/keepalived.yml ] || systemctl enable --now keepalived.service

@@ -1,19 +1,23 @@
 # shellcheck shell=sh
-# Stops what may take a virtual address ($1…) on this host, for good, and sees that the addresses are gone.
+# Stops $parts (keepalived, kube-vip) on this host, for good, and sees that the virtual addresses ($1…) are gone.
 . ../../observe/host/processes.sh
 set -u
+: "${parts?}"
 keep=/etc/kubernetes/removed
+processes() { for part in $parts; do pod_processes "$part"; done; }
 # Before the manifests go: they may give their pods other names.
-pids=$(pod_processes keepalived; pod_processes kube-vip)
+pids=$(processes)
 runs() {
   for p in $pids; do
     if is_program "$p" keepalived || is_program "$p" kube-vip; then return 0; fi
   done
-  [ -n "$(pod_processes keepalived; pod_processes kube-vip)" ]
+  [ -n "$(processes)" ]
 }
-systemctl disable --now keepalived.service 2>/dev/null
-for f in /etc/kubernetes/manifests/keepalived.y*ml /etc/kubernetes/manifests/kube-vip.y*ml; do
-  [ ! -e "$f" ] || { install -d -m 0700 $keep && mv "$f" $keep/ || exit 1; }
+for part in $parts; do
+  [ "$part" != keepalived ] || systemctl disable --now keepalived.service 2>/dev/null
+  for f in /etc/kubernetes/manifests/"$part".y*ml; do
+    [ ! -e "$f" ] || { install -d -m 0700 $keep && mv "$f" $keep/ || exit 1; }
+  done
 done
 for p in $pids; do kill -TERM "$p" 2>/dev/null; done
 n=0

@@ -1,25 +1,23 @@
 # shellcheck shell=sh
-# Prints the files by which this host's haproxy, keepalived or kube-vip ($1…) serves the API's address, one a line; and
-# `needs PATH` for a program of the system that keepalived calls.
-for part; do
+# Prints `file PATH` for the files of this host's $parts (haproxy, keepalived, kube-vip). Of the words $1… of the commands
+# that keepalived runs it prints `called PATH` for a file of the host's owner, and `needs WORD` for a program of the system.
+: "${parts?}"
+for part in $parts; do
   case $part in
     haproxy | keepalived)
       find "/etc/$part" -type f ! -path '*/errors/*' ! -name '*~' ! -name '*.sample' ! -name '*.dpkg-*' ! -name '*.removed' \
-        ! -name '*.kubegraft*' 2>/dev/null
+        ! -name '*.kubegraft*' 2>/dev/null | sed 's/^/file /'
       ;;
   esac
   for f in "/etc/kubernetes/manifests/$part.yaml" "/etc/kubernetes/manifests/$part.yml"; do
-    [ ! -e "$f" ] || echo "$f"
+    [ ! -e "$f" ] || echo "file $f"
   done
-  [ "$part" = keepalived ] || continue
-  sed -n -e 's/^[[:space:]]*script[[:space:]]\{1,\}"\{0,1\}\([^"[:space:]]*\).*/\1/p' \
-    -e 's/^[[:space:]]*notify[a-z_]*[[:space:]]\{1,\}"\{0,1\}\([^"[:space:]]*\).*/\1/p' /etc/keepalived/keepalived.conf |
-    sort -u | while read -r f; do
-    case $f in
-      /etc/keepalived/*) ;;
-      /bin/* | /sbin/* | /usr/bin/* | /usr/sbin/*) echo "needs $f" ;;
-      /*) [ ! -f "$f" ] || echo "$f" ;;
-      ?*) echo "needs $f" ;;
-    esac
-  done
+done
+for word; do
+  case $word in
+    # This host's own: its keys, and what its programs write while they run.
+    /etc/kubernetes/* | /etc/ssl/etcd/* | /root/.* | /dev/* | /proc/* | /sys/* | /run/* | /var/run/* | /var/log/* | /var/lib/* | *.log | *.pid) ;;
+    /bin/* | /sbin/* | /usr/bin/* | /usr/sbin/* | [!/]*) ! command -v "$word" >/dev/null || echo "needs $word" ;;
+    *) [ ! -f "$word" ] || echo "called $word" ;;
+  esac
 done

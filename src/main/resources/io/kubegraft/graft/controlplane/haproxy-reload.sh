@@ -5,10 +5,11 @@
 set -u
 conf=$1
 command_of() { tr '\0' ' ' <"/proc/$1/cmdline" 2>/dev/null; }
+given() { tr '\0' '\n' <"/proc/$1/cmdline" | sed -n '/^-f$/{n;p;}'; }
 # Where that process sees the file.
 place() {
-  tr '\0' '\n' <"/proc/$1/cmdline" | sed -n '/^-f$/{n;p;}' | while read -r f; do
-    [ ! -d "/proc/$1/root$f" ] || f=$f/haproxy.cfg
+  given "$1" | while read -r f; do
+    [ ! -d "/proc/$1/root$f" ] || f=$f/${conf##*/}
     [ "$(stat -L -c %d:%i "/proc/$1/root$f" 2>/dev/null)" = "$(stat -L -c %d:%i "$conf")" ] || continue
     echo "$f"
     break
@@ -17,15 +18,15 @@ place() {
 
 found=
 for m in $(main_processes haproxy); do
-  f=$(place "$m")
-  [ -n "$f" ] || continue
+  [ -n "$(place "$m")" ] || continue
   found=yes
   program=$(readlink "/proc/$m/exe")
-  chroot "/proc/$m/root" "${program% (deleted)}" -c -f "$f" >&2 || exit 3
+  # All its files together: one alone may lack what another has.
+  given "$m" | sed 's/^/-f\n/' | tr '\n' '\0' | xargs -0 chroot "/proc/$m/root" "${program% (deleted)}" -c >&2 || exit 3
   case " $(command_of "$m")" in
     *' -W '* | *' -Ws '*) ;;
     *)
-      grep -q '^[[:space:]]*master-worker' "$conf" || {
+      grep -qs '^[[:space:]]*master-worker' "$conf" /etc/haproxy/haproxy.cfg || {
         echo "haproxy (process $m) runs without a master process (-W), and would have to be restarted" >&2
         exit 4
       }

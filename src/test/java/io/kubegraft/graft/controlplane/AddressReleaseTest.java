@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.VrrpNetwork;
+import io.kubegraft.graft.VrrpNetwork.Member;
 import io.kubegraft.observe.call.TlsDoor;
+import io.kubegraft.observe.front.HaproxyConfig;
+import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
+import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,22 +35,26 @@ class AddressReleaseTest {
     host.tool(
         "systemctl",
         """
-        echo "$*" >>/run/systemctl
+        [ "$1" = show ] || echo "$*" >>/run/systemctl
         case "$*" in *"--now keepalived"*) [ -e /run/sticks ] || rm -f /run/has ;; esac
         """);
     host.tool(
         "ip", "[ ! -e /run/has ] || echo '2: eth0    inet 10.0.0.100/24 scope global eth0'\n");
     host.file("/run/has", "");
-    host.file(KeepalivedConfig.PATH, "vrrp_instance a {\n}\n");
+    host.file(KeepalivedConfig.PATH, AddressSharingTest.API);
     host.file(HaproxyConfig.PATH, BALANCES);
     host.file("/etc/kubernetes/manifests/kube-vip.yaml", "kind: Pod\n");
   }
 
   private AddressRelease release() {
+    return release(host, "haproxy", "keepalived", "kube-vip");
+  }
+
+  private static AddressRelease release(Host host, String... parts) {
     return new AddressRelease(
         host,
         new LeaveAddress(
-            List.of("haproxy", "keepalived"),
+            List.of(parts),
             "10.0.0.100:8443",
             List.of("10.0.0.100"),
             Map.of("k8s-node1", "10.0.0.1:6443")));
@@ -73,6 +82,52 @@ class AddressReleaseTest {
     assertThat(List.of("/proc/7", "/proc/8", "/proc/9"))
         .filteredOn(host::has)
         .containsExactly("/proc/8", "/proc/9");
+  }
+
+  @Test
+  void aKeepalivedForSomethingElseIsNotStopped() {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    host.file(KeepalivedConfig.PATH, AddressSharingTest.INGRESS);
+    host.move("/run/has", "/run/had");
+    try (TlsDoor doors = new TlsDoor(keys)) {
+      doors.pair("other", "IP:127.0.0.1");
+      host.port("10.0.0.100", 8443, doors.open("other"));
+
+      release().act((_, _, _) -> {});
+      release().verify((_, _, _) -> {});
+    }
+    assertThat(host.text("/run/systemctl")).doesNotContain("keepalived");
+    assertThat(host.has(KeepalivedConfig.PATH)).isTrue();
+  }
+
+  @Test
+  void aRealKeepalivedWithAnotherInstanceGivesUpOnlyTheApisAlsoAfterAKill() {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    try (VrrpNetwork network = new VrrpNetwork(folder);
+        TlsDoor doors = new TlsDoor(keys)) {
+      Member leaver = network.host("cp1", "eth0 10.0.0.1/24");
+      Member other = network.host("cp2", "eth0 10.0.0.2/24");
+      String both = AddressSharingTest.API + AddressSharingTest.INGRESS;
+      leaver.files.file(KeepalivedConfig.PATH, both);
+      other.files.file(
+          KeepalivedConfig.PATH, both.replace("101", "100").replace("MASTER", "BACKUP"));
+      leaver.startKeepalived();
+      AddressSharingTest.gets(leaver, "10.0.0.200");
+      other.startKeepalived();
+      doors.pair("other", "IP:127.0.0.1");
+      leaver.files.port("10.0.0.100", 8443, doors.open("other"));
+      AddressRelease release = release(leaver, "keepalived");
+      assertThatThrownBy(() -> release.act(KubeconfigServersTest.killedAt("reloading")))
+          .hasMessage("killed");
+      assertThat(release.check()).isFalse();
+
+      release.act((_, _, _) -> {});
+      release.verify((_, _, _) -> {});
+
+      AddressSharingTest.gets(other, "10.0.0.100");
+      assertThat(leaver.loaded()).isEqualTo("instance ingress\naddress 10.0.0.200\n");
+      assertThat(leaver.has("10.0.0.200")).isTrue();
+    }
   }
 
   @Test

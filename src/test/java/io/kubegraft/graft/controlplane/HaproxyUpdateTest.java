@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.call.TlsDoor;
+import io.kubegraft.observe.front.HaproxyConfig;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
 import io.kubegraft.remote.FreePort;
@@ -57,9 +58,16 @@ class HaproxyUpdateTest {
           server k8s-node1 %s
         """
             .formatted(port, first));
+    host.file("/etc/haproxy/conf.d/notes.txt", "not read");
     haproxy =
         new ProcessBuilder(
-                "/usr/sbin/haproxy", "-W", "-db", "-f", host.path(HaproxyConfig.PATH).toString())
+                "/usr/sbin/haproxy",
+                "-W",
+                "-db",
+                "-f",
+                host.path(HaproxyConfig.PATH).toString(),
+                "-f",
+                host.path("/etc/haproxy/conf.d").toString())
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("log").toFile())
             .start();
@@ -95,6 +103,32 @@ class HaproxyUpdateTest {
     both.verify((_, _, _) -> {});
 
     assertThat(haproxy.isAlive()).isTrue();
+  }
+
+  @Test
+  void aBackendInAFurtherFileIsChangedThere() {
+    String[] halves = host.text(HaproxyConfig.PATH).split("(?=  balance)");
+    String main = halves[0] + "  default_backend servers\n";
+    host.file(HaproxyConfig.PATH, main.replace("listen", "frontend"));
+    host.file("/etc/haproxy/conf.d/api.cfg", "backend servers\n" + halves[1]);
+    HaproxyUpdate both = update(Map.of("k8s-node1", first, "k8s-node2", second));
+
+    both.act((_, _, _) -> {});
+
+    assertThat(both.check()).isTrue();
+    assertThat(host.text("/etc/haproxy/conf.d/api.cfg")).contains(second);
+  }
+
+  @Test
+  void aServerThatOnlyStandsByNeedNotBeReached() {
+    host.file(
+        HaproxyConfig.PATH, host.text(HaproxyConfig.PATH) + "  server old 127.0.0.1:1 backup\n");
+    HaproxyUpdate both = update(Map.of("k8s-node1", first, "k8s-node2", second));
+
+    both.act((_, _, _) -> {});
+    both.verify((_, _, _) -> {});
+
+    assertThat(host.text(HaproxyConfig.PATH)).endsWith(second + " backup\n");
   }
 
   @Test

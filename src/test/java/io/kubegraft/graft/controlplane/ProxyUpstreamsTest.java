@@ -229,7 +229,7 @@ class ProxyUpstreamsTest {
     assertThat(work().check()).isFalse();
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("no section of /etc/haproxy/haproxy.cfg leads to any");
+        .hasMessageContaining("(/etc/haproxy/haproxy.cfg) has no backend for any");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.observe.call.Certificates;
@@ -345,7 +346,7 @@ class ControlPlaneProbeTest {
   void anAnswerThatBreaksOffIsNoModel() {
     String whole = run("sh").stdout();
     for (String part : List.of("", "shared /a\n", whole.substring(0, whole.length() - 4))) {
-      assertThatThrownBy(() -> ControlPlaneProbe.parse("k8s-node1", part))
+      assertThatThrownBy(() -> ControlPlaneProbe.parse("k8s-node1", part, ApiFront.NONE))
           .isInstanceOf(ObserveException.class)
           .hasMessageContaining(
               "k8s-node1: reading the configuration of the control plane stopped after line");
@@ -380,7 +381,8 @@ class ControlPlaneProbeTest {
             .lines()
             .map(line -> line.startsWith("manifest ") ? manifest(line) : line)
             .collect(Collectors.joining("\n"))
-            .replace(root + "/", "/"));
+            .replace(root + "/", "/"),
+        ApiFront.NONE);
   }
 
   private String manifest(String line) {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,10 +115,13 @@ class DiskProbeTest {
   @Test
   void whatMovesAVirtualAddressIsSeenAndNoPassword() throws IOException {
     file("etc/kubernetes/manifests/keepalived.yaml", "");
+    file("etc/kubernetes/admin.conf", "    server: https://localhost:8443\n");
+    file("etc/keepalived/keepalived.conf", "include conf.d/*.conf\n");
     file(
-        "etc/keepalived/keepalived.conf",
+        "etc/keepalived/conf.d/api.conf",
         """
         vrrp_instance VI_1 {
+          unicast_src_ip 10.200.70.11
           authentication {
             auth_pass secret
           }
@@ -144,16 +148,21 @@ class DiskProbeTest {
     assertThat(DiskProbe.read(new LocalHost("sh", "-s").rooted(root)))
         .isInstanceOfSatisfying(
             OnHost.Files.class,
-            files ->
-                assertThat(files.front())
-                    .isEqualTo(
-                        new ApiFront(
-                            Set.of("keepalived", "kube-vip"),
-                            Set.of(),
-                            List.of(),
-                            List.of("10.200.70.10", "10.200.70.20"),
-                            List.of("10.200.70.12", "10.200.70.13"),
-                            List.of())));
+            files -> {
+              ApiFront front = files.front();
+              assertThat(front.parts()).isEqualTo(Set.of("keepalived", "kube-vip"));
+              assertThat(front.instances())
+                  .containsExactly(
+                      new ApiFront.Vrrp(
+                          "VI_1",
+                          Optional.empty(),
+                          List.of("10.200.70.10"),
+                          Optional.of(List.of("10.200.70.12", "10.200.70.13")),
+                          Optional.of("10.200.70.11")));
+              assertThat(front.kubeVip()).containsExactly("10.200.70.20");
+              assertThat(front.names().get("localhost")).contains("127.0.0.1");
+              assertThat(front.toString()).doesNotContain("secret");
+            });
   }
 
   @Test
@@ -194,7 +203,7 @@ class DiskProbeTest {
 
   @Test
   void anAnswerThatBreaksOffIsNoAnswer() {
-    assertThat(DiskProbe.parse("k8s-node6", "upstream 10.200.70.11:6443\n"))
+    assertThat(DiskProbe.parse(new LocalHost("sh", "-s"), "upstream 10.200.70.11:6443\n"))
         .isInstanceOf(OnHost.NotSeen.class);
   }
 
