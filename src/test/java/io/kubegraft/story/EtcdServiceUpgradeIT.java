@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// A cluster of an older Kubespray, whose etcd runs as a service and serves version 2 of its API.
-@Story(minutes = 35, covers = "MemberUpgrade|ServiceProgram|V2|CompanionWay|release/")
+@Story(minutes = 36, covers = "MemberUpgrade|ServiceProgram|V2|CompanionWay|release/")
 class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
   private static final String V2 =
       ". /etc/etcd.env; curl -fsS --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY"
