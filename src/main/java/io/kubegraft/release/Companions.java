@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /// Which versions of etcd, containerd, runc and CoreDNS go with a Kubernetes, and which lie on the
 /// way to them. Those of etcd, containerd and runc are the lab's, where the whole way is run.
-/// CoreDNS is what kubeadm and Kubespray install: kubeadm upgrades no cluster with one that it does
-/// not know.
+/// CoreDNS is what Kubespray installs, and kubeadm knows: kubeadm upgrades no cluster with one that
+/// it does not know.
 ///
 /// @param kept those that stay as they are (`--keep`)
 /// @param chosen the operator's patch releases in the place of ours (`--with`)
@@ -118,6 +118,17 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
   /// Empty if it is kept.
   public Optional<Version> dns(Minor kubernetes) {
     return upTo(COREDNS, kubernetes).reversed().stream().findFirst();
+  }
+
+  /// The newest CoreDNS that the kubeadm of that version knows: the one that it installs. Empty for
+  /// a version beyond our table.
+  public static Optional<Version> newestDnsOfKubeadm(Minor kubernetes) {
+    if (kubernetes.equals(new Minor(1, 35))) {
+      return Version.parse("1.13.1");
+    }
+    return USUAL
+        .dns(kubernetes)
+        .filter(_ -> rows(COREDNS).anyMatch(row -> row.since().compareTo(kubernetes) >= 0));
   }
 
   /// What is looked for in a folder: these files, and each newer CoreDNS. An earlier `fetch` put

@@ -197,10 +197,7 @@ class UpgradeCompanionsTest {
 
   @Test
   void onlyAHostWithAnOldGlibcGetsTheStaticContainerd() {
-    world.setup("w-2").glibc = "2.31";
-    world.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
-
-    Plan plan = world.plan("1.36");
+    Plan plan = world.withOldGlibc("w-2").plan("1.36");
 
     assertThat(((CompanionAction) Plans.action(plan, "new-containerd/w-2")).source())
         .endsWith("/containerd-static-v2.3.8.tar.gz");
@@ -233,6 +230,7 @@ class UpgradeCompanionsTest {
     assertThat(notes(plan))
         .contains(
             "kubeadm 1.36 may not know v1.14.6, and v1.14.2 is not in releases",
+            "\nkubegraft fetch 1.36 --into releases --arch amd64\n",
             "coredns_version: 1.11.3");
   }
 
@@ -245,6 +243,20 @@ class UpgradeCompanionsTest {
 
     assertThat(notes(world.plan("1.36")))
         .contains("CoreDNS v1.14.6 is newer than the v1.14.2 of kubeadm 1.36");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v1.35.3, v1.35.4, 1.13.1", "v1.38.0, v1.38.1, 1.15.0"})
+  void theCoreDnsThatKubeadmHasInstalledIsNotNamed(String from, String to, String dns) {
+    UpgradeWorld patched = new UpgradeWorld(from).has(to);
+    patched.dns =
+        Optional.of(
+            new Surroundings.Dns(
+                List.of(UpgradeWorld.OLD_DNS.replace("1.11.3", dns)), Optional.empty()));
+
+    assertThat(notes(patched.plan(to)))
+        .contains("coredns_version: " + dns)
+        .doesNotContain("is newer than");
   }
 
   @ParameterizedTest
@@ -280,8 +292,7 @@ class UpgradeCompanionsTest {
   @Test
   void noNodeGetsAKubeletThatNeedsAContainerdWhichItsGlibcDoesNotRun() {
     UpgradeWorld late = new UpgradeWorld("v1.37.2").has("v1.38.0").withOldCompanions();
-    late.setup("w-2").glibc = "2.31";
-    late.glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
+    late.withOldGlibc("w-2");
     assertThat(late.plan("1.38").steps()).extracting(Step::id).contains("new-kubelet/w-2");
 
     late.companions.removeIf(stored -> stored.file().isStatic());

@@ -232,6 +232,21 @@ public final class UpgradeWorld {
   }
 
   Plan plan(WantedVersion to) {
+    return Upgrade.plan(spec, findings(), request(to)).plan();
+  }
+
+  public ClusterSpec spec() {
+    return spec;
+  }
+
+  /// Too old for the usual archive of containerd.
+  public UpgradeWorld withOldGlibc(String host) {
+    setup(host).glibc = "2.31";
+    glibc.put("releases/containerd/linux-amd64/containerd-v2.3.8.tar.gz", new Minor(2, 34));
+    return this;
+  }
+
+  public UpgradeFindings findings() {
     int last = 21;
     cluster.members.clear();
     for (Map.Entry<String, String> member : etcd.entrySet()) {
@@ -278,38 +293,37 @@ public final class UpgradeWorld {
     running.putAll(mixed);
     Map<String, Resources> room = new HashMap<>();
     kubelets.keySet().forEach(name -> room.put(name, new Resources(4_000, 8L << 30, 110)));
-    return Upgrade.plan(
-            spec,
-            new UpgradeFindings(
-                cluster.state(),
-                new RunningVersions(running, kubeProxy, "registry.k8s.io", etcdRepository, etcdTag),
-                new Occupancy(pods, room, budgets),
-                setups.entrySet().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().read())),
-                models,
-                members,
-                silent,
-                new Verdicts(damaged, refused, components, unasked, glibc),
-                losses,
-                new ApiUse(deprecated, unread, webhooks),
-                new Surroundings(
-                    dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds, falseMembers),
-                releases,
-                companions),
-            new UpgradeRequest(
-                to,
-                "releases",
-                wanted,
-                limit,
-                atOnce,
-                check,
-                pause,
-                eviction,
-                pending,
-                Set.of(),
-                acceptedApis,
-                false))
-        .plan();
+    return new UpgradeFindings(
+        cluster.state(),
+        new RunningVersions(running, kubeProxy, "registry.k8s.io", etcdRepository, etcdTag),
+        new Occupancy(pods, room, budgets),
+        setups.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().read())),
+        models,
+        members,
+        silent,
+        new Verdicts(damaged, refused, components, unasked, glibc),
+        losses,
+        new ApiUse(deprecated, unread, webhooks),
+        new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds, falseMembers),
+        releases,
+        companions);
+  }
+
+  public UpgradeRequest request(WantedVersion to) {
+    return new UpgradeRequest(
+        to,
+        "releases",
+        wanted,
+        limit,
+        atOnce,
+        check,
+        pause,
+        eviction,
+        pending,
+        Set.of(),
+        acceptedApis,
+        false);
   }
 
   static PodInfo pod(String name, String node, Optional<PodInfo.Owner> owner, long gibibytes) {

@@ -1,9 +1,14 @@
 package io.kubegraft.operation.upgrade;
 
+import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.operation.fetch.AskedRelease;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.plan.step.CompanionAction;
+import io.kubegraft.plan.upgrade.CompanionChoice;
 import io.kubegraft.plan.upgrade.Lacking;
+import io.kubegraft.plan.upgrade.Upgrade;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
@@ -15,9 +20,12 @@ import io.kubegraft.session.InputException;
 import io.kubegraft.session.RefusedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +64,31 @@ public record ReleaseCache(Downloads downloads) {
         .orElse(new AskedRelease.Newest(wanted.minor()));
   }
 
+  /// Fetches until the plan lacks nothing: which companions it needs is known only with the
+  /// releases of Kubernetes. What it can do without is asked for once; the plan names what is
+  /// absent.
+  ///
+  /// @param looking at the folder as it is then
+  UpgradeFindings filled(
+      ClusterSpec spec, UpgradeRequest wanted, Supplier<UpgradeFindings> looking) {
+    Set<Lacking> needed = new HashSet<>();
+    Set<Lacking> asked = new HashSet<>();
+    while (true) {
+      UpgradeFindings found = looking.get();
+      Optional<Lacking> lacking = Upgrade.plan(spec, found, wanted).lacking().filter(needed::add);
+      if (lacking.isPresent()) {
+        fill(lacking.get());
+        continue;
+      }
+      List<Lacking> wished =
+          new CompanionChoice(found).wished(wanted).stream().filter(asked::add).toList();
+      if (wished.isEmpty()) {
+        return found;
+      }
+      wished.forEach(it -> downloads.companions(it.companions(), it.machines()));
+    }
+  }
+
   /// @throws RefusedException if something can't be had
   void fill(Lacking lacking) {
     List<Trouble> troubles = new ArrayList<>();
@@ -82,11 +115,6 @@ public record ReleaseCache(Downloads downloads) {
     if (!troubles.isEmpty()) {
       throw refused(troubles.stream().distinct().toList(), missing.stream());
     }
-  }
-
-  /// What is not to be had is named in the plan.
-  void fillIfOnSite(Lacking wished) {
-    downloads.companions(wished.companions(), wished.machines());
   }
 
   private RefusedException refused(List<Trouble> troubles, Stream<Companion> missing) {

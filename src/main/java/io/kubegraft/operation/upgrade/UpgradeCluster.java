@@ -7,7 +7,6 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.upgrade.Lacking;
 import io.kubegraft.plan.upgrade.Upgrade;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
@@ -18,9 +17,7 @@ import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.Stops;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /// Brings the cluster to another version of Kubernetes.
 public final class UpgradeCluster implements Operation<UpgradeFindings> {
@@ -48,17 +45,7 @@ public final class UpgradeCluster implements Operation<UpgradeFindings> {
     }
     ReleaseCache cache = cache(session, mirrors.get());
     wanted = wanted.to(wanted.to().meaning(cache.exact(wanted.to()).exactly().orElseThrow()));
-    // Which companions are needed is known only with the releases of Kubernetes.
-    Set<Lacking> fetched = new HashSet<>();
-    while (true) {
-      UpgradeFindings found = survey.with(wanted, trials);
-      Optional<Lacking> lacking =
-          Upgrade.plan(session.spec(), found, wanted).lacking().filter(fetched::add);
-      if (lacking.isEmpty()) {
-        return found;
-      }
-      cache.fill(lacking.get());
-    }
+    return cache.filled(session.spec(), wanted, () -> survey.with(wanted, trials));
   }
 
   @Override

@@ -57,8 +57,7 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
   private Optional<Note> newerDns() {
     return Optional.ofNullable(versions().get(Companion.COREDNS))
         .flatMap(runs ->
-            Companions.USUAL
-                .dns(target.minor())
+            Companions.newestDnsOfKubeadm(target.minor())
                 .filter(usual -> runs.compareTo(usual) > 0)
                 .map(usual ->
                     new Note(

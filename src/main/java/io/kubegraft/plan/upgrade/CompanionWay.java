@@ -72,6 +72,9 @@ public final class CompanionWay {
 
   private final List<Note> notes = new ArrayList<>();
 
+  /// Whether something stays for want of a file.
+  private boolean isFolderShort;
+
   /// @param going whose kubelets go along
   public CompanionWay(
       UpgradeFindings found,
@@ -197,7 +200,8 @@ public final class CompanionWay {
   }
 
   private String notFetched() {
-    return "is not in %s; kubegraft fetch %s brings it".formatted(wanted.folder(), wanted.to());
+    isFolderShort = true;
+    return "is not in " + wanted.folder();
   }
 
   private void planDns(Surroundings.Dns running, Version last) {
@@ -306,6 +310,20 @@ public final class CompanionWay {
     List<Note> all = new ArrayList<>();
     staying.forEach((words, where) -> all.add(new Note(words.replace("%s", Many.names(where)))));
     all.addAll(notes);
+    if (isFolderShort) {
+      List<Architecture> machines =
+          choice.wished(wanted).stream()
+              .flatMap(it -> it.machines().stream())
+              .distinct()
+              .sorted()
+              .toList();
+      all.add(
+          new Note(
+              "to fetch what the folder lacks (with a mirror, add --from, --github and --registry):",
+              List.of(
+                  new Supplies(found, wanted, hosts)
+                      .fetchCommand(List.of(wanted.to().toString()), machines))));
+    }
     return all;
   }
 }

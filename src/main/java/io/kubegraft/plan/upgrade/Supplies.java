@@ -131,15 +131,18 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
   }
 
   private Next fetch(List<String> versions, List<Architecture> machines) {
-    return Next.here(
-        Stream.of(
-                Stream.of("kubegraft fetch"),
-                versions.stream(),
-                Stream.of("--into " + Shell.word(wanted.folder())),
-                machines.stream().map(each -> "--arch " + each),
-                wanted.companions().words().stream())
-            .flatMap(words -> words)
-            .collect(Collectors.joining(" ")));
+    return Next.here(fetchCommand(versions, machines));
+  }
+
+  String fetchCommand(List<String> versions, List<Architecture> machines) {
+    return Stream.of(
+            Stream.of("kubegraft fetch"),
+            versions.stream(),
+            Stream.of("--into " + Shell.word(wanted.folder())),
+            machines.stream().map(each -> "--arch " + each),
+            wanted.companions().words().stream())
+        .flatMap(words -> words)
+        .collect(Collectors.joining(" "));
   }
 
   public List<Refusal> damaged() {

@@ -6,19 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubegraft.inventory.InventoryReader;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.operation.fetch.FetchTroubles;
+import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.upgrade.Lacking;
+import io.kubegraft.plan.upgrade.Upgrade;
+import io.kubegraft.plan.upgrade.UpgradeFindings;
+import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
+import io.kubegraft.release.CompanionFolder;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.ReleaseServer;
 import io.kubegraft.release.Sites;
+import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import io.kubegraft.session.RefusedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,6 +91,56 @@ class ReleaseCacheTest {
         .extracting(it -> ((RefusedException) it).problem().next().inWords(Operator.unknown()))
         .asString()
         .contains("--keep runc");
+  }
+
+  /// What steps do with a cache that has only the usual containerd, and a newer CoreDNS.
+  private List<String> withAnOlderCache() {
+    UpgradeWorld world =
+        new UpgradeWorld("v1.35.4").has("v1.36.3").withOldCompanions().withOldGlibc("w-2");
+    List<CompanionFile> absent =
+        List.of(
+            CompanionFile.staticContainerd(Version.parse("2.3.8").orElseThrow()),
+            CompanionFile.image(Companion.COREDNS, Version.parse("1.14.2").orElseThrow()));
+    UpgradeRequest wanted = world.request(MINOR);
+    UpgradeFindings found =
+        cache()
+            .filled(
+                world.spec(),
+                wanted,
+                () -> {
+                  world.companions.removeIf(it -> absent.contains(it.file()));
+                  absent.forEach(file -> stored(file).ifPresent(world.companions::add));
+                  return world.findings();
+                });
+    return Upgrade.plan(world.spec(), found, wanted).plan().steps().stream().map(Step::id).toList();
+  }
+
+  private Optional<StoredCompanion> stored(CompanionFile file) {
+    try {
+      return new CompanionFolder(folder).stored(file, Architecture.AMD64);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void whatWouldStayBehindForWantOfAFileGetsItFromTheSite() {
+    String archive =
+        "/containerd/containerd/releases/download/v2.3.8/containerd-static-2.3.8-linux-amd64.tar.gz";
+    server.text(archive, "");
+    server.text(
+        archive + ".sha256sum",
+        ReleaseServer.sha256(new byte[0]) + "  " + Path.of(archive).getFileName());
+    server.publishImage("coredns/coredns", "v1.14.2");
+
+    assertThat(withAnOlderCache()).contains("new-containerd/w-2", "new-coredns/cp-1");
+  }
+
+  @Test
+  void aSiteWithoutSuchAFileStopsNothingElse() {
+    assertThat(withAnOlderCache())
+        .contains("new-containerd/w-1", "new-kubelet/w-2")
+        .doesNotContain("new-containerd/w-2", "new-coredns/cp-1");
   }
 
   private Sites sites(String variables) throws IOException {
