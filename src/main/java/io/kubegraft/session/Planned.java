@@ -14,7 +14,7 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
 
   private static <F> Planned of(Operation<F> operation, Session session, F found) {
     Plan plan =
-        ManifestSurvey.admitted(
+        StepSurvey.admitted(
             operation.plan(session.spec(), found), session.fleet(), session.forks());
     LiveCluster cluster = session.cluster();
     return new Planned(

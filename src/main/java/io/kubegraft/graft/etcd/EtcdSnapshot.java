@@ -114,8 +114,7 @@ public final class EtcdSnapshot implements Work {
               + " can't be checked: etcdutl is missing, and etcdctl has no `snapshot"
               + " status` since etcd 3.6. The snapshot was deleted; nothing in etcd"
               + " was changed.",
-          Next.words("install etcdutl next to etcdctl, in the version of etcd, on " + host.name())
-              .thenApply());
+          SnapshotTool.on(host).install());
     }
     if (told.containsKey("room")) {
       String[] room = told.getOrDefault("room", "").split(" ");

@@ -16,7 +16,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.session.HostLogins;
-import io.kubegraft.session.ManifestSurvey;
+import io.kubegraft.session.StepSurvey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +83,7 @@ public final class LostCluster implements AutoCloseable {
     }
     Recovery recovery = Recovery.of(spec, survey);
     return new Judged(
-        recovery, ManifestSurvey.admitted(recovery.plan(survey), fleet, forks), survey, outage);
+        recovery, StepSurvey.admitted(recovery.plan(survey), fleet, forks), survey, outage);
   }
 
   ClusterSpec spec() {

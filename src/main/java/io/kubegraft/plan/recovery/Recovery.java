@@ -276,7 +276,7 @@ public record Recovery(
       return member.filter(EtcdRemains.Member::opensSnapshots).isPresent()
           ? Next.on(host, "df -h " + member.map(EtcdRemains.Member::folder).orElseThrow())
               .as("there must be room for a second copy of etcd's database")
-          : Next.words("install etcdutl next to etcd on " + host);
+          : Next.words("put the etcdutl of etcd's release into /usr/local/bin on " + host);
     }
 
     private Recovery fromSnapshot() {

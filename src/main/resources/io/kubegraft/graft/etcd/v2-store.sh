@@ -3,5 +3,6 @@
 . ../../observe/host/etcd-kind.sh
 setting() { etcd_settings | sed -n "s/^$1=//p" | tail -n 1 | tr -d "\"'"; }
 log=$(setting ETCD_WAL_DIR)
-"$(dirname "$(etcd_program)")/etcdutl" check v2store \
+etcd_tools
+"${etcdutl:-etcdutl}" check v2store \
   --data-dir "$(setting ETCD_DATA_DIR)" ${log:+--wal-dir "$log"} 2>&1

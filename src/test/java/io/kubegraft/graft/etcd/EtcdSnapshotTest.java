@@ -7,14 +7,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.LocalHost;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.problem.Hint;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.StepSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,9 +197,63 @@ class EtcdSnapshotTest {
       #!/bin/sh
       case $* in
         *"snapshot status"*) echo "NAME:"; echo "  snapshot - Manages etcd node snapshots" ;;
+        version) echo "etcdctl version: 3.6.4"; echo "API version: 3.6" ;;
         *) exec /usr/bin/etcdctl "$@" ;;
       esac
       """;
+
+  private Plan planned() {
+    StepList steps = new StepList();
+    steps
+        .in(Phase.ETCD)
+        .add(
+            host.name(),
+            new EtcdAction.Snapshot("etcd1", "", FOLDER, 5, Optional.empty()),
+            "",
+            List.of());
+    return StepSurvey.admitted(
+        new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>()),
+        new FewHosts(List.of(host)),
+        1);
+  }
+
+  @Test
+  void aMissingEtcdutlIsRefusedInThePlanUntilTheAdviceIsTaken() throws Exception {
+    assertThat(planned().refusals()).as("an older etcdctl needs none").isEmpty();
+    RealEtcdHosts.program(host, "etcdctl", WITHOUT_STATUS);
+    // In the place of GitHub: an archive whose folder has its name, as etcd's makers pack it.
+    RealEtcdHosts.program(
+        host,
+        "curl",
+        """
+        #!/bin/sh
+        name=etcd-v3.6.4-linux-$(dpkg --print-architecture)
+        [ "$2" = "https://github.com/etcd-io/etcd/releases/download/v3.6.4/$name.tar.gz" ] || exit 22
+        mkdir -p "/var/lib/site/$name" && cd /var/lib/site || exit
+        printf '#!/bin/sh\\nETCDCTL_API=3 exec /usr/bin/etcdctl "$@"\\n' >"$name/etcdutl"
+        chmod +x "$name/etcdutl"
+        tar -cz "$name"
+        """);
+
+    Plan refused = planned();
+
+    assertThat(refused.steps()).isEmpty();
+    assertThat(refused.refusals().getFirst().what()).contains("k8s-node1: etcdutl is missing");
+    Hint advice = refused.refusals().getFirst().next().hints().getFirst();
+    host.must(((Hint.OnHost) advice).command(), RealEtcdHosts.LIMIT);
+    assertThat(planned().refusals()).isEmpty();
+    assertThat(RealEtcdHosts.carryOut(snapshot(5))).contains("revision");
+  }
+
+  @Test
+  void theHostsEtcdutlAlsoLooksForDataOfTheOldApi() throws Exception {
+    host.must(
+        "sed -i 's,^ExecStart=.*,ExecStart=/image/etcd,' /etc/systemd/system/etcd.service",
+        RealEtcdHosts.LIMIT);
+    RealEtcdHosts.program(host, "etcdutl", "#!/bin/sh\necho No custom content found in v2store\n");
+
+    assertThat(V2Store.of(host)).isEqualTo(new V2Store.Clean());
+  }
 
   @Test
   void whereEtcdctlNoLongerLooksAtSnapshotsEtcdutlDoes() throws Exception {
@@ -214,7 +274,7 @@ class EtcdSnapshotTest {
             StepException.class,
             e ->
                 assertThat(e.next().inWords(Operator.unknown()))
-                    .contains("install etcdutl", "k8s-node1"))
+                    .contains("/usr/local/bin", "etcdutl", "k8s-node1"))
         .hasMessageContainingAll("etcdutl is missing", "3.6", "nothing in etcd was changed");
     assertThat(files()).isEmpty();
   }

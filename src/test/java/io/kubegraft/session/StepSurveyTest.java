@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ManifestSurveyTest {
+class StepSurveyTest {
   private static final String FOLDER = "/etc/kubernetes/manifests/";
   private static final Action UPGRADE =
       new UpgradeAction.ControlPlane("cp-1", "v1.36.3", "kubeadm", true, false);
@@ -50,7 +50,7 @@ class ManifestSurveyTest {
     steps
         .in(Phase.API_SERVERS)
         .add("cp-1", action, new Disruption.Restarts("a pod", "cp-1"), "", List.of());
-    return ManifestSurvey.admitted(
+    return StepSurvey.admitted(
         new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>()),
         new FewHosts(List.of(host)),
         1);
