@@ -14,6 +14,7 @@ import java.util.Optional;
 /// @param kubeletGates its feature gates
 /// @param caEnds the last day of its CA, if that is within a year
 /// @param falseMembers pods that kubeadm would take for members of etcd
+/// @param isKubeProxyAlwaysPulled whether its pods have `imagePullPolicy: Always`
 public record Surroundings(
     Optional<Dns> dns,
     List<StoredAlpha> alpha,
@@ -21,7 +22,8 @@ public record Surroundings(
     boolean acceptsCgroup1,
     Map<String, Boolean> kubeletGates,
     Optional<LocalDate> caEnds,
-    List<String> falseMembers) {
+    List<String> falseMembers,
+    boolean isKubeProxyAlwaysPulled) {
   public Surroundings {
     alpha = List.copyOf(alpha);
     storageDrivers = List.copyOf(storageDrivers);

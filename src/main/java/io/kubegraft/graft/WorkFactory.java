@@ -74,6 +74,7 @@ import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.trial.Probes;
+import io.kubegraft.graft.trial.PullTrial;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.Action;
@@ -196,6 +197,7 @@ public final class WorkFactory {
       case CompanionAction.Runc runc -> new RuncUpgrade(host, runc);
       case CompanionAction.Dns dns -> new DnsUpgrade(cluster.api(), dns);
       case UpgradeAction.Check check -> new UpgradeCheck(check);
+      case UpgradeAction.Pull pull -> new PullTrial(cluster.api().trialPods(), pull);
       case UpgradeAction.Pause _ -> new UpgradePause();
       case UpgradeAction.Rollout rollout -> new KubeProxyRollout(cluster.api(), rollout);
       case UpgradeAction.Uncordon uncordon ->

@@ -310,6 +310,7 @@ final class Effects {
       case UpgradeAction.SendRelease _,
           UpgradeAction.CopyRelease _,
           UpgradeAction.Pause _,
+          UpgradeAction.Pull _,
           CompanionAction.Runc _ ->
           List.of(Effects::nothing);
       case UpgradeAction.Rollout _ -> List.of(() -> cluster.rolling = false);

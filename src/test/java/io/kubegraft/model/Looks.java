@@ -387,7 +387,8 @@ final class Looks {
             false,
             Map.of(),
             Optional.empty(),
-            List.of()),
+            List.of(),
+            false),
         folder.releases,
         folder.companions);
   }

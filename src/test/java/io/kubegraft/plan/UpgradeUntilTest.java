@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// `--until`, with the real planner and runner, on a clock that only steps move.
 class UpgradeUntilTest {
-  private final UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3");
+  private UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3");
   private final List<String> done = new ArrayList<>();
 
   /// By id, how many minutes a step takes; all others take none.
@@ -69,6 +69,16 @@ class UpgradeUntilTest {
   void noControlPlaneBeginsUnlessAllOfThemFit() {
     assertThat(runFor(3).values()).containsOnly(Runner.HostEnd.STOPPED);
     assertThat(done).contains("images/w-3").noneMatch(id -> id.matches("(snapshot|control).*"));
+  }
+
+  @Test
+  void inALargeClusterTheRolloutOfKubeProxyMustFitToo() {
+    world = new UpgradeWorld("v1.35.4", 150).has("v1.36.3");
+    world.check = Optional.of("./smoke-test");
+
+    runFor(10);
+
+    assertThat(done).contains("images/w-3").doesNotContain("control-plane/cp-2");
   }
 
   @Test

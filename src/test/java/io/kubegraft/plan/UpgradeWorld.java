@@ -105,6 +105,8 @@ public final class UpgradeWorld {
 
   Optional<String> check = Optional.empty();
   boolean pause;
+  boolean skipTrial;
+  boolean kubeProxyAlwaysPulled;
   String architecture = "amd64";
   String etcdRepository = "registry.k8s.io";
   String etcdTag = "";
@@ -305,7 +307,15 @@ public final class UpgradeWorld {
         new Verdicts(damaged, refused, components, unasked, glibc),
         losses,
         new ApiUse(deprecated, unread, webhooks),
-        new Surroundings(dns, alpha, drivers, sharedAcceptsCgroup1, Map.of(), caEnds, falseMembers),
+        new Surroundings(
+            dns,
+            alpha,
+            drivers,
+            sharedAcceptsCgroup1,
+            Map.of(),
+            caEnds,
+            falseMembers,
+            kubeProxyAlwaysPulled),
         releases,
         companions);
   }
@@ -323,7 +333,7 @@ public final class UpgradeWorld {
         pending,
         Set.of(),
         acceptedApis,
-        false);
+        skipTrial);
   }
 
   static PodInfo pod(String name, String node, Optional<PodInfo.Owner> owner, long gibibytes) {

@@ -109,6 +109,13 @@ final class SharedPods {
     }
   }
 
+  static StepException refusal(String why) {
+    return new StepException(
+        Code.TRIAL_REFUSED,
+        "the cluster refuses the trial's pod in kube-system: " + why,
+        Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
+  }
+
   private final class Shared {
     private final String name = TrialPods.newName();
     private final long born = Clock.SYSTEM.nanos();
@@ -170,13 +177,6 @@ final class SharedPods {
         throw refusal(why.get());
       }
       return why;
-    }
-
-    private static StepException refusal(String why) {
-      return new StepException(
-          Code.TRIAL_REFUSED,
-          "the cluster refuses the trial's pod in kube-system: " + why,
-          Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
     }
 
     /// With AlwaysPullImages and no registry the container never runs. Its sandbox does, and has

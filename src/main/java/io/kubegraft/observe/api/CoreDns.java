@@ -70,10 +70,7 @@ public final class CoreDns {
                 .toList(),
             all.stream().flatMap(CoreDns::managers).sorted().findFirst(),
             all.size() > 1,
-            all.stream()
-                .flatMap(
-                    it -> it.getSpec().getTemplate().getSpec().getContainers().stream().limit(1))
-                .anyMatch(container -> "Always".equals(container.getImagePullPolicy()))));
+            new ImagePulls(client).isAlways(ImagePulls.DNS)));
   }
 
   private static Stream<String> managers(Deployment deployment) {

@@ -47,7 +47,8 @@ record SurroundingsReader(KubernetesClient client, CoreDns dns, StaticPods stati
         Optional.of(caEnds)
             .filter(end -> end.isBefore(now.plus(RENEWED)))
             .map(end -> LocalDate.ofInstant(end, ZoneOffset.UTC)),
-        staticPods.falseMembers());
+        staticPods.falseMembers(),
+        new ImagePulls(client).isAlways(ImagePulls.KUBE_PROXY));
   }
 
   private record Api(String group, String version) {

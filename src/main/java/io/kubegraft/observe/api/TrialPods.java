@@ -2,6 +2,7 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -81,6 +82,26 @@ public final class TrialPods {
 
   /// @return why the API refuses it, if it does
   public Optional<String> create(String name, String node, String image) {
+    return create(name, node, image, _ -> {});
+  }
+
+  /// The same for a pod that only pulls its image, with the secrets of kube-proxy and CoreDNS. Its
+  /// command is in no image, so nothing runs.
+  public Optional<String> createToPull(String name, String node, String image) {
+    List<LocalObjectReference> secrets = new ImagePulls(client).secrets();
+    return create(
+        name,
+        node,
+        image,
+        spec -> {
+          spec.setImagePullSecrets(secrets);
+          spec.getContainers().getFirst().setImagePullPolicy("Always");
+          spec.getContainers().getFirst().setCommand(List.of("/kubegraft-only-pulls"));
+        });
+  }
+
+  private Optional<String> create(
+      String name, String node, String image, Consumer<PodSpec> change) {
     // Not as its controller: the Job would let go of a pod that it has not made.
     List<OwnerReference> owner =
         timer(name, spec(node, image, RESOURCES.getFirst())).stream()
@@ -98,6 +119,7 @@ public final class TrialPods {
         image,
         pod -> {
           pod.getMetadata().setOwnerReferences(owner);
+          change.accept(pod.getSpec());
           created(pod);
         });
   }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// What a step does to bring a host in service to another version of Kubernetes.
 public sealed interface UpgradeAction extends Action
     permits CompanionAction,
+        UpgradeAction.Pull,
         UpgradeAction.SendRelease,
         UpgradeAction.CopyRelease,
         UpgradeAction.EndV2,
@@ -54,6 +55,24 @@ public sealed interface UpgradeAction extends Action
   /// @param image by which name the cluster runs it; empty if it is a program
   record ReleasedFile(
       String name, String source, String sha256, long bytes, Optional<String> image) {}
+
+  /// A node's kubelet pulls images, to see whether the registry gives them.
+  record Pull(String nodeName, String version, List<String> images) implements UpgradeAction {
+    public Pull {
+      images = List.copyOf(images);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("pull", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+          .usually(10 * images.size());
+    }
+
+    @Override
+    public String inWords() {
+      return "have a pod pull " + String.join(", ", images);
+    }
+  }
 
   /// Sends a release from this machine to a host: programs beside those that run, and images to its
   /// containerd.
@@ -191,11 +210,13 @@ public sealed interface UpgradeAction extends Action
   }
 
   /// Waits until kube-proxy's DaemonSet has replaced its pods.
-  record Rollout(String version) implements UpgradeAction {
+  ///
+  /// @param nodes how many the inventory has: their pods are replaced one after the other
+  record Rollout(String version, int nodes) implements UpgradeAction {
     @Override
     public Handling handling() {
       return new Handling("rollout", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
-          .usually(10);
+          .usually(2 * nodes);
     }
 
     @Override

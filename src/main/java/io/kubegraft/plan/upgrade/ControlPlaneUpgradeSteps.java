@@ -60,7 +60,7 @@ record ControlPlaneUpgradeSteps(
             .in(Phase.CONTROL_PLANE_UPGRADE, version.toString())
             .add(
                 state.api().coordinator(),
-                new UpgradeAction.Rollout(version.toString()),
+                new UpgradeAction.Rollout(version.toString(), hosts.all().size()),
                 "what follows counts on Services that work on every node",
                 before));
   }

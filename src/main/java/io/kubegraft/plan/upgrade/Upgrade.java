@@ -147,7 +147,9 @@ public final class Upgrade {
     boolean newMinor = versions.isNewMinor(target);
     // The same on every day: before its control planes have the version, a patch may be published.
     String upgrade = newMinor ? target.minor().toString() : target.numbers();
-    addSteps(passes, releases, going, way, upgrade);
+    NeededPulls pulls = NeededPulls.of(found, wanted, passes, way);
+    pulls.untried().ifPresent(notes::add);
+    addSteps(passes, releases, going, way, pulls, upgrade);
     notes.addAll(way.notes());
     if (newMinor) {
       notes.addAll(new Cautions(found, target.minor(), newRuntimes()).notes());
@@ -227,6 +229,7 @@ public final class Upgrade {
       Map<Minor, Version> releases,
       List<HostSpec> going,
       CompanionWay way,
+      NeededPulls pulls,
       String upgrade) {
     ReleaseSteps releaseSteps = new ReleaseSteps(steps, found, wanted, hosts, versions, way);
     CompanionSteps companions = new CompanionSteps(steps, spec, state, hosts, way, upgrade);
@@ -247,10 +250,13 @@ public final class Upgrade {
               .map(HostSpec::name)
               .findFirst()
               .orElse(state.api().coordinator());
-      last =
-          pass.equals(passes.getFirst())
-              ? checkpoints.first(versions.oldestServer(), first, last)
-              : checkpoints.pause(version, first, last);
+      if (pass.equals(passes.getFirst())) {
+        last = checkpoints.first(versions.oldestServer(), first, last);
+        String node = spec.nodeNames().getOrDefault(first, first);
+        last = pulls.tryOn(first, node, passes.getLast().version(), steps, last);
+      } else {
+        last = checkpoints.pause(version, first, last);
+      }
       Version kubeadm = Objects.requireNonNull(releases.get(UpgradePath.kubeadm(version.minor())));
       last =
           Stream.concat(releaseSteps.bring(pass, kubeadm, going, last).stream(), last.stream())

@@ -51,10 +51,11 @@ public record Proof(
   }
 
   /// Whether it is certain that no step has changed anything. One that failed may have, unless it
-  /// is the operator's own check.
+  /// is the operator's own check, or only pulls an image.
   boolean changedNothing() {
     return steps.stream()
         .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Check))
+        .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Pull))
         .allMatch(entry ->
             switch (entry.ending()) {
               case UNCHANGED, SKIPPED -> true;

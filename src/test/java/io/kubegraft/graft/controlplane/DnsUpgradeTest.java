@@ -65,7 +65,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
         """
         {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns-secondary"},
          "spec": {"replicas": 2, "selector": {"matchLabels": {"k8s-app": "kube-dns-secondary"}},
-                  "template": {"spec": {"containers": [{"image": "%s", "imagePullPolicy": "Always"}]}}},
+                  "template": {"spec": {"containers": [{"image": "%s"}]}}},
          "status": {"replicas": 2, "updatedReplicas": %d, "availableReplicas": 2}}
         """
             .formatted(OLD, updated));
@@ -77,7 +77,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
     upgrade.act((_, _, _) -> {});
     second(2);
     assertThat(api.surroundings().dns())
-        .contains(new Surroundings.Dns(List.of(OLD, NEW), Optional.empty(), true, true));
+        .contains(new Surroundings.Dns(List.of(OLD, NEW), Optional.empty(), true, false));
     assertThat(upgrade.check()).isFalse();
 
     upgrade.act((_, _, _) -> {});

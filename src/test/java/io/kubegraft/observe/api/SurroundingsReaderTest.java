@@ -56,4 +56,29 @@ class SurroundingsReaderTest extends AgainstFakeApi {
     assertThat(api.surroundings().dns())
         .contains(new Surroundings.Dns(List.of("coredns/coredns:1.12.4"), Optional.of("Helm")));
   }
+
+  @Test
+  void whetherAnImageIsAlwaysPulledIsReadFromAPodAsItWasAdmitted() {
+    fake.put(
+        "/apis/apps/v1/namespaces/kube-system/deployments/coredns",
+        """
+        {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns"},
+         "spec": {"selector": {"matchLabels": {"k8s-app": "kube-dns"}},
+                  "template": {"spec": {"containers": [{"image": "coredns:v1.12.4"}]}}}}
+        """);
+    String pod =
+        """
+        {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "%1$s", "labels": {"k8s-app": "%1$s"}},
+         "spec": {"containers": [{"imagePullPolicy": "%2$s"}]}, "status": {"phase": "Running"}}
+        """;
+    String pods = "/api/v1/namespaces/kube-system/pods/";
+    fake.put(pods + "kube-dns", pod.formatted("kube-dns", "Always"));
+    fake.put(pods + "kube-proxy", pod.formatted("kube-proxy", "IfNotPresent"));
+    assertThat(api.surroundings().dns().orElseThrow().isAlwaysPulled()).isTrue();
+    assertThat(api.surroundings().isKubeProxyAlwaysPulled()).isFalse();
+
+    fake.put(pods + "kube-proxy", pod.formatted("kube-proxy", "Always"));
+
+    assertThat(api.surroundings().isKubeProxyAlwaysPulled()).isTrue();
+  }
 }
