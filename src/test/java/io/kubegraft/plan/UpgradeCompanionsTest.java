@@ -15,6 +15,7 @@ import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.Companions;
 import io.kubegraft.release.Minor;
+import io.kubegraft.release.Release;
 import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import io.kubegraft.run.PastTimes;
@@ -300,6 +301,23 @@ class UpgradeCompanionsTest {
 
     assertThat(plan.steps()).extracting(Step::id).doesNotContain("new-kubelet/w-2");
     assertThat(plan.toString()).contains("containerd 1.7.23 is too old");
+  }
+
+  @Test
+  void aHostWhoseDiskDoesNotHoldTheImagesOfAllPassesIsNamed() {
+    UpgradeWorld far = new UpgradeWorld("v1.33.1").has("v1.34.1", "v1.35.4", "v1.36.3");
+    far.releases.replaceAll(release ->
+        new Release(
+            release.version(),
+            release.architecture(),
+            release.files().stream()
+                .map(it -> new Release.Stored(it.file(), it.path(), it.sha256(), 90_000_000))
+                .toList()));
+    List.of("cp-1", "cp-3", "w-1").forEach(host -> far.setup(host).freeKib = 1_500_000);
+
+    assertThat(notes(far.plan("1.36")))
+        .containsPattern("less is free in /var/lib on cp-1\\D+cp-3\\.");
+    assertThat(notes(far.plan("1.34"))).contains("kube_version").doesNotContain("less is free");
   }
 
   @Test

@@ -151,6 +151,7 @@ public final class Upgrade {
     pulls.untried().ifPresent(notes::add);
     addSteps(passes, releases, going, way, pulls, upgrade);
     notes.addAll(way.notes());
+    ImageRoom.note(steps.all(), found.kubelets()).ifPresent(notes::add);
     if (newMinor) {
       notes.addAll(new Cautions(found, target.minor(), newRuntimes()).notes());
     }
