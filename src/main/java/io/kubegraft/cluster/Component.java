@@ -12,9 +12,12 @@ import java.util.Map;
 /// @param flags values of each flag, without the dashes, in the order in which they are given;
 ///   empty where it is set to what can't be known beforehand
 /// @param mounts what it sees of the host
-/// @param others what else it has that kubeadm does not give by itself: `env NAME`, `hostAliases`,
-///   `limits`
+/// @param others what else it has that kubeadm does not give by itself. Each begins with its key in
+///   the manifest, such as `env NAME` or `limits`, or with {@link #CONTAINER}
 public record Component(Map<String, List<String>> flags, List<Mount> mounts, List<String> others) {
+  /// One beside its own.
+  public static final String CONTAINER = "container";
+
   /// Those that kubeadm makes of its configuration.
   public enum Name {
     API_SERVER("kube-apiserver", "apiServer"),

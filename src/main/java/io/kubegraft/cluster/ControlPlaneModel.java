@@ -24,7 +24,7 @@ import java.util.Set;
 /// @param kubectl path of kubectl, if there is one
 /// @param components what each component that runs there is given
 /// @param patches by file name, what each of kubeadm's patches there names: flags with their
-///   dashes, `mountPath`, `env`, `hostAliases`, `limits`
+///   dashes, and keys such as `mountPath`
 /// @param front what it does for the API's one address
 public record ControlPlaneModel(
     String host,

@@ -35,7 +35,7 @@ public final class Releases {
                 .inNamespace("kube-system")
                 .withLabelIn("component", COMPONENTS.toArray(String[]::new))
                 .list())) {
-      versions(pod.getSpec().getContainers())
+      versions(pod)
           .forEach(version ->
               controlPlanes
                   .computeIfAbsent(FromApi.text(pod.getSpec().getNodeName()), _ -> new TreeSet<>())
@@ -50,8 +50,12 @@ public final class Releases {
         KubeadmConfig.etcdTag(configuration));
   }
 
-  private static Stream<String> versions(List<Container> containers) {
-    return containers.stream().map(container -> version(FromApi.text(container.getImage())));
+  /// A container that somebody has added, such as a KMS plugin, has versions of its own.
+  private static Stream<String> versions(Pod pod) {
+    List<Container> all = pod.getSpec().getContainers();
+    return all.stream()
+        .filter(it -> all.size() == 1 || COMPONENTS.contains(FromApi.text(it.getName())))
+        .map(container -> version(FromApi.text(container.getImage())));
   }
 
   /// `registry.k8s.io:443/kube-proxy:v1.35.4@sha256:…` is `v1.35.4`.

@@ -82,8 +82,6 @@ public final class ControlPlaneProbe {
         default -> single.put(key, value);
       }
     }
-    // One that a new control plane would not get explains no difference.
-    patches.keySet().removeIf(name -> shared.stream().noneMatch(path -> path.endsWith("/" + name)));
     certificates.forEach((path, chain) ->
         chain.stream()
             .map(certificate -> certificate.getNotAfter().toInstant())

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -20,16 +21,24 @@ final class StaticPod {
 
   /// @param where for the message: host and path
   static Component parse(String text, String where) {
-    Map<?, ?> spec;
+    Map<?, ?> pod;
     try {
-      spec = map(map(new Yaml(new SafeConstructor(new LoaderOptions())).load(text)).get("spec"));
+      pod = map(new Yaml(new SafeConstructor(new LoaderOptions())).load(text));
     } catch (YAMLException e) {
       throw unreadable(where, "it is not valid YAML", e);
     }
+    Map<?, ?> spec = map(pod.get("spec"));
     if (!(spec.get("containers") instanceof List<?> containers) || containers.isEmpty()) {
       throw unreadable(where, "it has no container", null);
     }
-    Map<?, ?> container = map(containers.getFirst());
+    // A patch of kubeadm puts the container that it adds in front.
+    Object own = map(pod.get("metadata")).get("name");
+    Map<?, ?> container =
+        containers.stream()
+            .<Map<?, ?>>map(StaticPod::map)
+            .filter(each -> Objects.equals(own, each.get("name")))
+            .findFirst()
+            .orElse(map(containers.getFirst()));
     Map<String, List<String>> flags = new LinkedHashMap<>();
     String name = "";
     for (String word : words(container)) {
@@ -42,23 +51,7 @@ final class StaticPod {
         flags.put(name, List.of(word));
       }
     }
-    return new Component(flags, mounts(spec, container), others(spec, container));
-  }
-
-  private static List<String> others(Map<?, ?> spec, Map<?, ?> container) {
-    List<String> others = new ArrayList<>();
-    list(container.get("env")).stream()
-        .map(each -> String.valueOf(map(each).get("name")))
-        // A new control plane gets these.
-        .filter(name -> !Component.isProxyVariable(name))
-        .forEach(name -> others.add("env " + name));
-    if (!list(spec.get("hostAliases")).isEmpty()) {
-      others.add("hostAliases");
-    }
-    if (!map(map(container.get("resources")).get("limits")).isEmpty()) {
-      others.add("limits");
-    }
-    return others;
+    return new Component(flags, mounts(spec, container), HandEdits.of(pod, container));
   }
 
   private static List<String> words(Map<?, ?> container) {
@@ -97,11 +90,11 @@ final class StaticPod {
         : new ObserveException(Code.CLUSTER_UNREADABLE, message, next, cause);
   }
 
-  private static Map<?, ?> map(@Nullable Object value) {
+  static Map<?, ?> map(@Nullable Object value) {
     return value instanceof Map<?, ?> map ? map : Map.of();
   }
 
-  private static List<?> list(@Nullable Object value) {
+  static List<?> list(@Nullable Object value) {
     return value instanceof List<?> list ? list : List.of();
   }
 }

@@ -12,6 +12,7 @@ import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -60,8 +61,17 @@ public final class ComponentDifferences {
 
   private ComponentDifferences() {}
 
-  /// All of them; those that hurt first.
+  /// For a new control plane. A patch that it would not get explains no difference.
   static List<ComponentDifference> of(ControlPlaneModel running, ClusterSettings settings) {
+    Map<String, Set<String>> lent = new HashMap<>(running.patches());
+    lent.keySet()
+        .removeIf(name -> running.shared().stream().noneMatch(path -> path.endsWith("/" + name)));
+    return of(running, settings, lent);
+  }
+
+  /// All of them; those that hurt first.
+  private static List<ComponentDifference> of(
+      ControlPlaneModel running, ClusterSettings settings, Map<String, Set<String>> patches) {
     return Arrays.stream(Component.Name.values())
         .filter(running.components()::containsKey)
         .flatMap(name -> {
@@ -71,7 +81,7 @@ public final class ComponentDifferences {
                   flags(name, component, settings).stream(),
                   mounts(name, component, settings).stream())
               // What a patch has brought about, it brings about on a newcomer as well.
-              .map(it -> isPatched(it, running) ? harmless(it) : it);
+              .map(it -> isPatched(it, patches) ? harmless(it) : it);
         })
         .sorted(Comparator.comparing(ComponentDifference::hurts).reversed())
         .toList();
@@ -83,16 +93,17 @@ public final class ComponentDifferences {
   }
 
   /// A patch that takes a flag away need not name it.
-  private static boolean isPatched(ComponentDifference it, ControlPlaneModel running) {
-    return patches(it.component(), running)
+  private static boolean isPatched(ComponentDifference it, Map<String, Set<String>> patches) {
+    return patches(it.component(), patches)
         .anyMatch(names ->
             it.running().isEmpty()
                 || names.contains(it.kind() == Kind.FLAG ? "--" + it.subject() : "mountPath"));
   }
 
   /// kubeadm takes a patch by its name: the component's, and whatever follows it.
-  private static Stream<Set<String>> patches(Component.Name component, ControlPlaneModel running) {
-    return running.patches().entrySet().stream()
+  private static Stream<Set<String>> patches(
+      Component.Name component, Map<String, Set<String>> patches) {
+    return patches.entrySet().stream()
         .filter(patch -> patch.getKey().startsWith(component.program()))
         .map(Map.Entry::getValue);
   }
@@ -103,9 +114,45 @@ public final class ComponentDifferences {
     return Optional.ofNullable(running.components().get(name)).stream()
         .flatMap(component -> component.others().stream())
         .filter(other -> !KubeadmDefaults.extra(settings, name).others().contains(other))
-        .filter(other ->
-            patches(name, running).noneMatch(names -> names.contains(other.split(" ", 2)[0])))
-        .map(other -> name.program() + " " + other);
+        .filter(other -> {
+          // A patch that adds a container names its image.
+          String key =
+              other.split(" ", 2)[0].replaceFirst("^" + Component.CONTAINER + "$", "image");
+          return patches(name, running.patches()).noneMatch(names -> names.contains(key));
+        });
+  }
+
+  /// Why a control plane may not work once kubeadm has written its manifests anew: a container such
+  /// as a KMS plugin is gone, or the API server refuses kubeadm's probes, which are anonymous.
+  public static Optional<Refusal> lostByHand(ControlPlaneModel running, ClusterSettings settings) {
+    for (Component.Name name : Component.Name.values()) {
+      boolean refusesProbes =
+          Optional.ofNullable(running.components().get(name))
+              .map(component -> component.flags().get("anonymous-auth"))
+              .filter(values -> values.getLast().equalsIgnoreCase("false"))
+              .isPresent();
+      String needed =
+          byHand(name, running, settings)
+              .filter(it ->
+                  it.startsWith(Component.CONTAINER + " ")
+                      || (refusesProbes && it.matches("\\w+Probe")))
+              .collect(Collectors.joining(", "));
+      if (!needed.isEmpty()) {
+        return Optional.of(
+            new Refusal(
+                Code.COMPONENTS_DIFFER,
+                ("%s: kubeadm writes /etc/kubernetes/manifests/%s.yaml anew, and the pod may not work"
+                        + " without what was changed there by hand: %s")
+                    .formatted(running.host(), name.program(), needed),
+                Next.words(
+                        ("on %s, write that change as a patch for kubeadm into"
+                                + " /etc/kubernetes/patches/%s+strategic.yaml, or into the folder of"
+                                + " patches that /etc/kubernetes/kubeadm-*.yaml names")
+                            .formatted(running.host(), name.program()))
+                    .thenApply()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static List<ComponentDifference> flags(
@@ -246,14 +293,15 @@ public final class ComponentDifferences {
       ControlPlaneModel running, ClusterSettings settings, Outdated outdated) {
     List<String> changed =
         Stream.concat(
-                of(running, settings).stream()
-                    .filter(it -> !stops(it, outdated) && !isPatched(it, running))
+                of(running, settings, running.patches()).stream()
+                    .filter(it -> !stops(it, outdated) && !isPatched(it, running.patches()))
                     .map(it ->
                         it.component().program()
                             + (it.kind() == Kind.FLAG ? " --" : " mount of ")
                             + it.subject()),
                 Arrays.stream(Component.Name.values())
-                    .flatMap(name -> byHand(name, running, settings)))
+                    .flatMap(name ->
+                        byHand(name, running, settings).map(it -> name.program() + " " + it)))
             .toList();
     return changed.isEmpty()
         ? Optional.empty()
@@ -269,7 +317,9 @@ public final class ComponentDifferences {
   public static Optional<Refusal> lost(
       ControlPlaneModel running, ClusterSettings settings, Outdated outdated) {
     List<ComponentDifference> hurting =
-        of(running, settings).stream().filter(it -> stops(it, outdated)).toList();
+        of(running, settings, running.patches()).stream()
+            .filter(it -> stops(it, outdated))
+            .toList();
     return hurting.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -95,8 +95,10 @@ final class UpgradeAdmission {
     return new TreeMap<>(found.controlPlanes())
         .values().stream()
             .flatMap(running ->
-                ComponentDifferences.lost(running, state.settings(), found.verdicts()::refuse)
-                    .stream())
+                Stream.concat(
+                    ComponentDifferences.lost(running, state.settings(), found.verdicts()::refuse)
+                        .stream(),
+                    ComponentDifferences.lostByHand(running, state.settings()).stream()))
             .toList();
   }
 

@@ -98,9 +98,11 @@ done
 
 # Of each patch only what it names: flags without their values, and a few keys.
 patches=$(patches_folder)
+keys='mountPath|volumes|image|imagePullPolicy|env|envFrom|ports|limits|requests|(liveness|readiness|startup)Probe|lifecycle'
+keys="$keys|securityContext|labels|annotations|hostAliases|dnsPolicy|dnsConfig|tolerations|terminationGracePeriodSeconds"
 for f in "$patches"/kube-*.yaml "$patches"/kube-*.json; do
   [ ! -f "$f" ] || fact patch "${f##*/} $(grep -v '^ *#' "$f" | tr -cs 'A-Za-z0-9-' '\n' |
-    grep -E -e '^(--[a-z][a-z0-9-]*|mountPath|env|hostAliases|limits)$' | sort -u | tr '\n' ' ')"
+    grep -E -e "^(--[a-z][a-z0-9-]*|$keys)\$" | sort -u | tr '\n' ' ')"
 done
 
 kubectl=

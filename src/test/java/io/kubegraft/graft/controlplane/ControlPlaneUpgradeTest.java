@@ -144,6 +144,20 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
   }
 
   @Test
+  void aContainerBesideAnApiServerHasNoVersionOfKubernetes() {
+    fake.put(
+        "/api/v1/namespaces/kube-system/pods/kube-apiserver-cp-1",
+        """
+        {"kind": "Pod", "apiVersion": "v1", "metadata": {"name": "kube-apiserver-cp-1", "labels": {"component": "kube-apiserver"},
+          "annotations": {"kubernetes.io/config.mirror": "1"}},
+         "spec": {"nodeName": "cp-1", "containers": [{"name": "kms", "image": "kms:v0.5.0"},
+          {"name": "kube-apiserver", "image": "own.example/kube-apiserver:v1.35.5"}]}, "status": {}}
+        """);
+
+    assertThat(api.releases().read().controlPlanes().get("cp-1")).containsOnly(OLD, "v1.35.5");
+  }
+
+  @Test
   void kubeProxyIsNeverNewerThanAnApiServer() {
     runs("cp-2", OLD);
 

@@ -78,7 +78,7 @@ class ControlPlaneProbeTest {
     file("var/lib/kube/tokens.csv", "t");
     file(
         "etc/kubernetes/patches/kube-apiserver0+merge.yaml",
-        "# --old\ncommand: [--oidc-client-id=s3cret]\nenv: []\n");
+        "# --old\ncommand: [--oidc-client-id=s3cret]\nenv: []\nimage: kms\nstartupProbe: {}\n");
     file("etc/kubernetes/kubescheduler-config.yaml", "s");
     file("etc/kubernetes/node-crb.yml", "n");
     file("etc/kubernetes/kubelet-config.yaml", "own");
@@ -370,7 +370,10 @@ class ControlPlaneProbeTest {
   @Test
   void ofAPatchOnlyNamesAreRead() {
     assertThat(model("sh").patches())
-        .isEqualTo(Map.of("kube-apiserver0+merge.yaml", Set.of("--oidc-client-id", "env")));
+        .isEqualTo(
+            Map.of(
+                "kube-apiserver0+merge.yaml",
+                Set.of("--oidc-client-id", "env", "image", "startupProbe")));
   }
 
   private ControlPlaneModel model(String... shell) {

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +23,7 @@ public final class RecordedControlPlane {
   private final String release;
   private final Map<String, UnaryOperator<String>> edits = new LinkedHashMap<>();
   private final Map<String, Set<String>> patches = new LinkedHashMap<>();
+  private boolean lendsPatches = true;
 
   /// @param release such as `2.31`
   public RecordedControlPlane(String release) {
@@ -50,6 +50,12 @@ public final class RecordedControlPlane {
     return this;
   }
 
+  /// As where the configuration that it joined with names no folder of patches.
+  public RecordedControlPlane keepingItsPatches() {
+    lendsPatches = false;
+    return this;
+  }
+
   public ControlPlaneModel model() {
     Map<Component.Name, Component> components = new EnumMap<>(Component.Name.class);
     for (Component.Name name : Component.Name.values()) {
@@ -57,7 +63,10 @@ public final class RecordedControlPlane {
     }
     return new ControlPlaneModel(
         "k8s-node1",
-        List.of(),
+        patches.keySet().stream()
+            .filter(_ -> lendsPatches)
+            .map("/etc/kubernetes/patches/"::concat)
+            .toList(),
         Map.of(),
         Optional.empty(),
         Map.of(),

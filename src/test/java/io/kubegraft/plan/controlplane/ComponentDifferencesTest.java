@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.observe.host.RecordedControlPlane;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -243,6 +244,78 @@ class ComponentDifferencesTest {
     // Proxy variables are kept.
     assertThat(changedByUpgrade(control)).endsWith("has them: kube-apiserver env GODEBUG");
     assertThat(changedByUpgrade(control.patched("kube-apiserver.yaml", "env"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cpu: 100m            | cpu: 500m                                        | requests
+          cpu: 100m            | cpu: 100m~      limits: {memory: 1Gi}            | limits
+          failureThreshold: 8  | failureThreshold: 20                             | livenessProbe
+          failureThreshold: 3~ | failureThreshold: 9~                             | readinessProbe
+          path: /readyz        | path: /readyz?exclude=etcd                       | readinessProbe
+          IfNotPresent         | Never                                            | imagePullPolicy
+          IfNotPresent         | IfNotPresent~    securityContext: {runAsUser: 7} | securityContext
+          hostNetwork: true    | hostNetwork: true~  dnsPolicy: Default           | dnsPolicy
+          volumes:             | volumes:~  - {name: tmp, emptyDir: {}}           | volumes tmp
+          tier: control-plane  | tier: control-plane~    team: ours               | labels team
+          ~  labels:           | ~  annotations: {scrape: 'true'}~  labels:       | annotations scrape
+          """)
+  void whateverElseWasEditedInAManifestIsNamedBeforeAnUpgrade(String is, String to, String named) {
+    RecordedControlPlane control =
+        new RecordedControlPlane("2.31")
+            .edited("kube-scheduler", is.replace('~', '\n'), to.replace('~', '\n'));
+
+    assertThat(changedByUpgrade(control)).endsWith("has them: kube-scheduler " + named);
+    assertThat(lostByHand(control)).isEmpty();
+    assertThat(changedByUpgrade(control.patched("kube-scheduler.yaml", named.split(" ")[0])))
+        .isEmpty();
+  }
+
+  @Test
+  void aContainerThatNoPatchAddsStopsAnUpgradeAndIsNotTakenForTheComponent() {
+    RecordedControlPlane control =
+        new RecordedControlPlane("2.31")
+            .edited(
+                "kube-apiserver",
+                "  containers:\n",
+                "  containers:\n  - {name: kms, image: 'kms:v1', args: [--key=a]}\n");
+
+    assertThat(differences(control)).isEmpty();
+    assertThat(lostByHand(control)).endsWith("by hand: container kms");
+    assertThat(lostByHand(control.patched("kube-apiserver.yaml", "limits"))).isNotEmpty();
+    assertThat(lostByHand(control.patched("kube-apiserver+strategic.yaml", "image"))).isEmpty();
+  }
+
+  @Test
+  void probesOfOnesOwnStopAnUpgradeWhereTheApiServerWouldRefuseThoseOfKubeadm() {
+    RecordedControlPlane control =
+        new RecordedControlPlane("2.31").edited("kube-apiserver", "httpGet:", "tcpSocket:");
+    assertThat(lostByHand(control)).isEmpty();
+
+    control.edited("kube-apiserver", "--anonymous-auth=True", "--anonymous-auth=False");
+
+    assertThat(lostByHand(control)).endsWith("livenessProbe, readinessProbe, startupProbe");
+  }
+
+  @Test
+  void aPatchThatANewcomerWouldNotGetCountsOnlyForAnUpgrade() {
+    RecordedControlPlane control =
+        plus("kube-apiserver", "oidc-client-id=own")
+            .patched("kube-apiserver.yaml", "--oidc-client-id")
+            .keepingItsPatches();
+
+    assertThat(differences(control)).hasSize(1).allMatch(ComponentDifference::hurts);
+    assertThat(ComponentDifferences.lost(control.model(), control.settings(), (_, _, _) -> false))
+        .isEmpty();
+  }
+
+  private static String lostByHand(RecordedControlPlane control) {
+    return ComponentDifferences.lostByHand(control.model(), control.settings())
+        .map(Refusal::what)
+        .orElse("");
   }
 
   private static String changedByUpgrade(RecordedControlPlane control) {
