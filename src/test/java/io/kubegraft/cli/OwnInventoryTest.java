@@ -24,6 +24,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -138,7 +139,7 @@ class OwnInventoryTest extends AgainstFakeApi {
   }
 
   private String line(String name, String machine) {
-    Sshd sshd = machines.get(machine);
+    Sshd sshd = Objects.requireNonNull(machines.get(machine));
     return ("%s ansible_host=127.0.0.1 ansible_port=%d ansible_private_key_file=%s"
             + " ansible_ssh_common_args='-o UserKnownHostsFile=%s'\n")
         .formatted(name, sshd.port(), sshd.home().resolve(".ssh/id_ed25519"), sshd.knownHosts());

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -69,7 +70,7 @@ class HaproxyConfigTest {
   }
 
   private static String leadingToTwo(String text) {
-    return of(text).leadingTo(TWO, TWO).texts().get(HaproxyConfig.PATH);
+    return Objects.requireNonNull(of(text).leadingTo(TWO, TWO).texts().get(HaproxyConfig.PATH));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.ApiFront.Unclear;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +33,7 @@ class KeepalivedConfigTest {
   }
 
   private static String text(KeepalivedConfig config) {
-    return config.texts().get(KeepalivedConfig.PATH);
+    return Objects.requireNonNull(config.texts().get(KeepalivedConfig.PATH));
   }
 
   @Test
