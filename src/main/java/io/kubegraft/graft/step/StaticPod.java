@@ -161,25 +161,43 @@ public record StaticPod(Host host, String name) {
         SWAP_LIMIT);
   }
 
-  /// While another program changes the manifest: the old server is ended when it has closed its
-  /// port. The kubelet would give it half a minute for its watches, and start no other for as long.
+  /// While another program changes the manifest: the same short gap as with a change of our own.
+  /// The kubelet alone would give the old server half a minute for its watches, and then put the
+  /// new one off.
   public void whileChangedBy(Runnable other, int port, Duration limit) {
     PodProcesses processes = new PodProcesses(host, name, port);
     List<PodProcesses.Running> old = processes.listening();
-    Thread ending =
+    ManagedFile manifest = manifest(Code.NODE_FILE);
+    String before = manifest.text();
+    Thread following =
         Thread.ofVirtual()
             .start(() -> {
               try {
-                processes.endWhenClosed(old, limit);
-              } catch (RemoteException e) {
-                // Interrupted, or the connection is lost: the kubelet ends it later.
+                new PodHandover(manifest, processes, limit)
+                    .follow(before, otherThan(before, manifest), old);
+              } catch (RemoteException | StepException e) {
+                // Interrupted, or the connection is lost: the kubelet does it in its own time.
                 LOG.log(System.Logger.Level.INFO, "{0}: {1}", host.name(), e.getMessage());
               }
             });
     try {
       other.run();
     } finally {
-      ending.interrupt();
+      following.interrupt();
+    }
+  }
+
+  /// Ends only by a change or an interruption. kubeadm takes the old file away first.
+  private String otherThan(String before, ManagedFile manifest) {
+    while (true) {
+      Optional<String> text =
+          host.read(manifest.path())
+              .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+              .filter(it -> !it.isEmpty() && !it.equals(before));
+      if (text.isPresent()) {
+        return text.get();
+      }
+      Waiting.pause(PAUSE, "the manifest of " + name + " has not changed", Next.none());
     }
   }
 
