@@ -52,7 +52,7 @@ artefact_names() {
     PARTS=("kubernetes-1.20-$(hash_of "$make/kubernetes-from-debian-source.sh")" "hostbin-$codename-$(hash_of "$make/hostbin.sh")")
   fi
   for group in "${ERA_GROUPS[@]}"; do
-    PARTS+=("$group-$(hash_of "$make/programs.sh" "$LAB_DIR/programs/$group")")
+    PARTS+=("$(part_name "$group")")
   done
   BASE=$(base_name)
   IMAGES=images-$ERA-$(key_of "${PARTS[@]}" "$(hash_of "$make/images.sh" "$lib/image.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX")
@@ -70,6 +70,8 @@ artefact_names() {
   PART_FOLDERS=${PARTS[*]/#/$CACHE/}
   export BASE IMAGES PLAIN_BASE PLAIN_IMAGES START PART_FOLDERS
 }
+
+part_name() { echo "$1-$(hash_of "$LAB_DIR/make/programs.sh" "$LAB_DIR/programs/$1")"; }
 
 base_name() { echo "base-$(debian_suite)-$(hash_of "$LAB_DIR/make/base.sh" "$LAB_DIR/files/base")"; }
 

@@ -43,6 +43,19 @@ companion() {
   (cd "$root/$1/$system" && sha256sum "$1-$2" >"$1-$2.sha256")
 }
 
+# cmd_programs GROUP FOLDER: for a host that is to differ from its era.
+cmd_programs() {
+  need_root
+  [ -e "$LAB_DIR/programs/$1/tools.go" ] || fail "there is no group $1 in lab/programs"
+  era_set "$ERA_DEFAULT"
+  # shellcheck disable=SC2034 # make_programs reads it.
+  ERA_GROUPS=("$1") PARTS=("$(part_name "$1")")
+  left_of "${PARTS[@]}"
+  make_programs
+  mkdir -p "$2"
+  cp "$CACHE/${PARTS[0]}"/bin/* "$2/"
+}
+
 # cmd_images: no registry has them, and a drain moves the lab's workloads to nodes that have joined without their images.
 cmd_images() {
   need_root

@@ -82,6 +82,7 @@ class KubeadmChainIT {
         .as("one from a package stays; k8s-node3 has a copy")
         .map(version -> version.substring(0, 3))
         .containsExactly("2.2", "2.3", "2.2");
+    assertThat(new KubeadmPlan(lab, "kubeadm").said()).contains("Cluster version: 1.36.");
   }
 
   @Test

@@ -82,20 +82,6 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
     theOnlyApiServerIsWaitedFor(lab, inventory);
   }
 
-  private void acceptCgroup1AsAdvised(Lab lab, String inventory) {
-    if (hasCgroup1(lab)) {
-      try (Served _ = mirror(lab)) {
-        assertThat(kubegraft(lab, here).run(upgrade(inventory)).oneLine())
-            .contains("edit configmap kubelet-config");
-      }
-      lab.must(
-          Lab.CONTROL_PLANE,
-          "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
-              + " kubectl -n kube-system edit configmap kubelet-config");
-    }
-    acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
-  }
-
   /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows. The run that sets
   /// its image is killed.
   private static void aKubeProxyThatRefusesASettingIsTakenBack(

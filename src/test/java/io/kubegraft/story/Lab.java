@@ -111,6 +111,20 @@ final class Lab {
         .mustBeOk();
   }
 
+  /// Those of a folder of lab/programs; the first time they are built.
+  void programs(String group, Path folder) {
+    LocalProgram.start(List.of(PROGRAM, "programs", group, folder.toString()), Map.of())
+        .await(BUILD)
+        .mustBeOk();
+  }
+
+  /// A program of this machine, as a new file on a host.
+  void install(Path file, String host, String path) {
+    String copy = "\"$0\" sh \"$1\" install /dev/stdin \"$2\" <\"$3\"";
+    LocalProgram.run(List.of("bash", "-c", copy, program(), host, path, file.toString()))
+        .mustBeOk();
+  }
+
   /// Runs the advised commands that have these words, as they are shown.
   void follow(LocalProgram.Ended ended, String... commands) {
     for (String command : commands) {

@@ -91,6 +91,21 @@ abstract class UpgradeWithEtcd {
     }
   }
 
+  /// The same on a cluster of kubeadm, which has a ConfigMap for it.
+  void acceptCgroup1AsAdvised(Lab lab, String inventory) {
+    if (hasCgroup1(lab)) {
+      try (Served _ = mirror(lab)) {
+        assertThat(kubegraft(lab, here).run(upgrade(inventory)).oneLine())
+            .contains("edit configmap kubelet-config");
+      }
+      lab.must(
+          Lab.CONTROL_PLANE,
+          "KUBE_EDITOR=\"sed -i 's/^    kind: KubeletConfiguration/&\\n    failCgroupV1: false/'\""
+              + " kubectl -n kube-system edit configmap kubelet-config");
+    }
+    acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
+  }
+
   /// Without the oracle: the only member and the only API server are away while they restart.
   void aSingleControlPlaneArrives(Lab lab, String inventory) {
     Kubegraft kubegraft = kubegraft(lab, here);
