@@ -33,7 +33,7 @@ if ! era_is_old; then
 fi
 
 put pause /pause "$(program pause)"
-image pause "$ERA_REGISTRY/pause:$ERA_PAUSE" '["/pause"]'
+image pause "$ERA_REGISTRY/pause:$ERA_PAUSE" '["/pause"]' Entrypoint
 
 put kube-proxy /usr/local/bin/kube-proxy "$(program kube-proxy)"
 put kube-proxy /usr/sbin/xtables-nft-multi "$debian/usr/sbin/xtables-nft-multi"
