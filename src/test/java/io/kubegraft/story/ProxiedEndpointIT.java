@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +61,14 @@ class ProxiedEndpointIT {
     kubegraft.run(endpoint).mustBeOk();
 
     assertThat(lab.must("k8s-node4", "grep server: /etc/kubernetes/kubelet.conf")).contains(NAME);
-    lab.assertInService("k8s-node4");
+    Instant changed = Instant.now();
+    String[] lease = {
+      "-n", "kube-node-lease", "get", "lease", "k8s-node4", "-ojsonpath={.spec.renewTime}"
+    };
+    Lab.until(
+        "its kubelet reaches the API",
+        Duration.ofMinutes(1),
+        () -> Instant.parse(lab.kubectl(lease).strip()).isAfter(changed));
     String dns =
         lab.kubectl(
             "-n",
