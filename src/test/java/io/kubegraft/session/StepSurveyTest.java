@@ -85,6 +85,22 @@ class StepSurveyTest {
   }
 
   @Test
+  void noKubeletIsPointedToAServerForWhichItWouldAskItsProxy() {
+    host.process(70, "kubelet");
+    host.tool("systemctl", "echo MainPID=70");
+    Action moved =
+        new ControlPlaneAction.Kubeconfigs(
+            Map.of("/etc/kubernetes/kubelet.conf", "https://10.0.0.2:6443"));
+
+    host.file("/proc/70/environ", "HTTPS_PROXY=http://proxy:3128\0NO_PROXY=10.0.0.1\0");
+    assertThat(planned(moved).refusals().getFirst().what())
+        .contains("kubelet on cp-1", "NO_PROXY does not cover 10.0.0.2");
+
+    host.file("/proc/70/environ", "HTTPS_PROXY=http://proxy:3128\0NO_PROXY=10.0.0.0/24\0");
+    assertThat(planned(moved).steps()).hasSize(1);
+  }
+
+  @Test
   void aCopyInJsonIsACopy() {
     host.file(
         FOLDER + "saved.json",

@@ -1,4 +1,4 @@
-package io.kubegraft.plan.endpoint;
+package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.WayToApi;
 import io.kubegraft.cluster.WayToApi.Proxied;
@@ -16,22 +16,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Refuses an endpoint that answers from every host now, and that its programs would not reach:
-/// they would ask a proxy for it, or the next boot takes its name away.
-final class Detours {
+/// Refuses an address of the API that answers from a host now, and that its programs would not
+/// reach: they would ask a proxy for it, or the next boot takes its name away.
+public final class Detours {
   private final SortedMap<String, WayToApi> ways;
   private final String endpoint;
   private final String name;
 
   /// @param ways by the inventory's names
-  Detours(Map<String, WayToApi> ways, String endpoint) {
+  public Detours(Map<String, WayToApi> ways, String endpoint) {
     this.ways = new TreeMap<>(ways);
     this.endpoint = endpoint;
     this.name = HostPort.host(endpoint);
   }
 
   /// @param local whether kubegraft writes the name into /etc/hosts, and so into its template
-  List<Refusal> refusals(boolean local) {
+  public List<Refusal> refusals(boolean local) {
     return Stream.of(kubeProxy(), kubelets(), local ? Optional.<Refusal>empty() : forgotten())
         .flatMap(Optional::stream)
         .toList();
@@ -59,7 +59,7 @@ final class Detours {
                     .then(Next.kubectl("-n kube-system rollout status daemonset/kube-proxy"))));
   }
 
-  private Optional<Refusal> kubelets() {
+  public Optional<Refusal> kubelets() {
     SortedMap<String, Proxied> found = throughProxy("kubelet");
     return found.isEmpty()
         ? Optional.empty()

@@ -10,6 +10,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.ApiSoundness;
+import io.kubegraft.plan.controlplane.Detours;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.host.Addresses;

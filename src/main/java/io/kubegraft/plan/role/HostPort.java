@@ -29,7 +29,7 @@ public final class HostPort {
     return url.substring(0, url.length() - rest.length()) + of(host, port(rest));
   }
 
-  private static String afterScheme(String url) {
+  public static String afterScheme(String url) {
     int scheme = url.indexOf("://");
     String rest = scheme < 0 ? url : url.substring(scheme + 3);
     return rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
