@@ -4,9 +4,13 @@ import io.kubegraft.cluster.SettingsFiles;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.release.Minor;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// kubeadm reads kubeadm-flags.env when it has changed the static pods, takes a flag out, and
 /// writes the rest anew. It understands only its own line: it glues a flag without a value to the
@@ -18,15 +22,27 @@ public final class KubeadmFlags {
   /// From this one on it moves the runtime's socket from there to instance-config.yaml.
   private static final Minor MOVES_SOCKET = new Minor(1, 34);
 
+  /// From this one on it does not read the file.
+  private static final Minor LEAVES_IT = new Minor(1, 37);
+
+  /// The kubelet's default. kubeadm 1.34 takes no file without a flag.
+  private static final String SOCKET =
+      "--container-runtime-endpoint=unix:///run/containerd/containerd.sock";
+
   private static final Pattern UNDERSTOOD =
       Pattern.compile(BEGINNING + "\"?( *--[\\w.-]+(=| +(?=[^-\\s\"]))[^\\s\"'\\\\]*+)*+ *\"?");
+
+  private static final Pattern VALUE = Pattern.compile(BEGINNING + "([\"']?)([^\"'\\\\]*)\\1");
 
   private KubeadmFlags() {}
 
   /// Why this version's kubeadm would fail at that file, or spoil it.
   public static Optional<Refusal> refusal(
       String host, SettingsFiles.OfKubeadm files, Minor kubeadm) {
-    boolean moves = kubeadm.compareTo(MOVES_SOCKET) >= 0 && !files.hasInstanceConfig();
+    boolean moves =
+        kubeadm.compareTo(MOVES_SOCKET) >= 0
+            && kubeadm.compareTo(LEAVES_IT) < 0
+            && !files.hasInstanceConfig();
     boolean drops = kubeadm.equals(UpgradePath.WITHOUT_PAUSE_FLAG);
     String text = files.flags().orElse("").strip();
     boolean fails =
@@ -48,11 +64,39 @@ public final class KubeadmFlags {
                     fails
                         ? "fail at " + PATH + ", after it has changed the static pods"
                         : "write " + PATH + " anew, and lose or garble a part of it"),
+            mend(host, text, moves).thenApply()));
+  }
+
+  private static Next mend(String host, String text, boolean needsFlag) {
+    return asKubeadmWrites(text)
+        .map(flags -> flags.isEmpty() && needsFlag ? SOCKET : flags)
+        .map(flags ->
+            Next.on(host, "echo " + Shell.quote(BEGINNING + '"' + flags + '"') + " >" + PATH)
+                .as("gives the kubelet the same settings, in the form that kubeadm reads"))
+        .orElseGet(() ->
             Next.on(host, "cat " + PATH)
                 .as(
-                    "make it one line, and give each flag a value: "
+                    "leave one line, "
                         + BEGINNING
-                        + "\"--v=2 --a=true\"")
-                .thenApply()));
+                        + "\"--name=value --name=value\". Other variables, and flags with quotes"
+                        + " (as KUBELET_EXTRA_ARGS), belong in /etc/default/kubelet or"
+                        + " /etc/sysconfig/kubelet"));
+  }
+
+  /// Empty if the file has more than comments and plain flags.
+  private static Optional<String> asKubeadmWrites(String text) {
+    String line = text.replaceAll("(?m)^\\h*[#;].*", "").replace("\\\n", "").strip();
+    Matcher value = VALUE.matcher(line);
+    if (!value.matches()) {
+      return Optional.of("").filter(_ -> line.isEmpty());
+    }
+    String flags =
+        Stream.of(value.group(2).strip().split("\\s+(?=-)"))
+            .filter(flag -> !flag.isEmpty())
+            .map(flag -> flag.replaceFirst("^(--[\\w.-]+)$", "$1=true"))
+            .map(flag -> flag.replaceFirst("^(--[\\w.-]+)\\s+", "$1="))
+            .collect(Collectors.joining(" "));
+    return Optional.of(flags)
+        .filter(_ -> UNDERSTOOD.matcher(BEGINNING + '"' + flags + '"').matches());
   }
 }

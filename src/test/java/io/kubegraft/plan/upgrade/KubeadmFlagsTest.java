@@ -3,12 +3,21 @@ package io.kubegraft.plan.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.problem.Hint;
 import io.kubegraft.release.Minor;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KubeadmFlagsTest {
+  private static final String PATH = "/var/lib/kubelet/kubeadm-flags.env";
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -20,6 +29,7 @@ class KubeadmFlagsTest {
           35 | true  | ARGS="--register-node --v=2"              | fine
           33 | false | ARGS="--register-node SOCKET"             | fine
           36 | true  | ' '                                       | fine
+          37 | false | ' '                                       | fine
           34 | false | ARGS="--register-node SOCKET"             | garble
           35 | true  | ARGS="PAUSE --register-node"              | garble
           35 | true  | ARGS="PAUSE"~HTTP_PROXY=proxy             | garble
@@ -29,19 +39,54 @@ class KubeadmFlagsTest {
           """)
   void aFileIsRefusedOnlyWhereThatKubeadmWouldTripOverIt(
       int minor, boolean instanceConfig, String file, String expected) {
-    String text =
-        file.replace("ARGS", "KUBELET_KUBEADM_ARGS")
-            .replace("SOCKET", "--container-runtime-endpoint=unix:///run/c.sock")
-            .replace("PAUSE", "--pod-infra-container-image=pause:3.10")
-            .replace('~', '\n');
-
-    assertThat(
-            KubeadmFlags.refusal(
-                    "cp-1",
-                    new SettingsFiles.OfKubeadm(Optional.of(text), instanceConfig),
-                    new Minor(1, minor))
-                .map(refusal -> refusal.what())
-                .orElse("fine"))
+    assertThat(refusal(minor, instanceConfig, text(file)).map(Refusal::what).orElse("fine"))
         .contains(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          34 | ARGS="--register-node SOCKET --v 2"        | --register-node=true SOCKET --v=2
+          35 | '# ours~ARGS="PAUSE \\~  --node-labels a=b"' | PAUSE --node-labels=a=b
+          34 | ARGS=""                                    | --container-runtime-endpoint=unix:///run/containerd/containerd.sock
+          """)
+  void theAdviceLeavesTheSameFlagsInAFileThatIsTaken(
+      int minor, String file, String flags, @TempDir Path root) {
+    RootedHost host = new RootedHost("cp-1", root);
+    host.file(PATH, text(file));
+
+    host.must(advice(minor, text(file)), Duration.ofMinutes(1));
+
+    assertThat(refusal(minor, false, host.text(PATH))).isEmpty();
+    assertThat(host.text(PATH).replace(root.toString(), ""))
+        .isEqualTo(text("ARGS=\"" + flags + "\"\n"));
+  }
+
+  @Test
+  void noCommandIsAdvisedThatWouldDropAPartOfTheFile() {
+    assertThat(advice(35, text("ARGS=\"PAUSE\"~HTTP_PROXY=proxy"))).startsWith("cat ");
+    assertThat(advice(35, text("ARGS=PAUSE~HTTP_PROXY=proxy"))).startsWith("cat ");
+    assertThat(advice(35, text("ARGS=\"PAUSE --node-labels='a=b'\""))).startsWith("cat ");
+  }
+
+  private static String advice(int minor, String text) {
+    return ((Hint.OnHost) refusal(minor, false, text).orElseThrow().next().hints().getFirst())
+        .command();
+  }
+
+  private static Optional<Refusal> refusal(int minor, boolean instanceConfig, String text) {
+    return KubeadmFlags.refusal(
+        "cp-1",
+        new SettingsFiles.OfKubeadm(Optional.of(text), instanceConfig),
+        new Minor(1, minor));
+  }
+
+  private static String text(String file) {
+    return file.replace("ARGS", "KUBELET_KUBEADM_ARGS")
+        .replace("SOCKET", "--container-runtime-endpoint=unix:///run/c.sock")
+        .replace("PAUSE", "--pod-infra-container-image=pause:3.10")
+        .replace('~', '\n');
   }
 }
