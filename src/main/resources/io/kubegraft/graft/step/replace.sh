@@ -12,13 +12,15 @@ put() {
   fi
   sync "$2.kubegraft" 2>/dev/null || sync
   mv -f "$2.kubegraft" "$2"
-  # SELinux gives a new file its folder's label, and a service gets its rights from its program's.
-  if command -v restorecon >/dev/null 2>&1; then restorecon -F "$2"; fi
+  label "$2"
 }
+# SELinux gives a new file its folder's label, and a service gets its rights from its program's.
+label() { if command -v restorecon >/dev/null 2>&1; then restorecon -F "$1"; fi; }
 # replace NEW PLACE: done once more, it keeps the program that ran before.
 replace() {
   real=$(readlink -f "$2")
-  ! cmp -s "$1" "$real" || return 0
+  # A run before this one may have ended before the label.
+  ! cmp -s "$1" "$real" || { label "$real"; return; }
   mkdir -p "$replaced"
   if [ -e "$real" ]; then
     cp -p "$real" "$replaced/.part"

@@ -12,6 +12,7 @@ import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.remote.RemoteException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -252,5 +253,17 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     upgrade().act((_, _, _) -> {});
 
     assertThat(host.text("/run/labelled").lines()).containsExactly("kubelet new", "kubeadm new");
+  }
+
+  @Test
+  void aProgramThatARunHasLeftWithoutItsLabelGetsItFromTheNext() {
+    runs("v1.36.3");
+    host.tool("restorecon", "exit 1");
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).isInstanceOf(RemoteException.class);
+    host.tool("restorecon", "echo \"${2##*/}\" >>/run/labelled");
+
+    upgrade().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/labelled").lines()).contains("kubelet");
   }
 }
