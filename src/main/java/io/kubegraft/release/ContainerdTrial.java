@@ -23,6 +23,11 @@ public record ContainerdTrial(String config, Map<String, String> texts) {
   private static final Pattern GONE =
       Pattern.compile(
           "runtime_type = .io\\.containerd\\.(runtime\\.v1\\.linux|runc\\.v1)['\"]|snapshotter = .aufs['\"]");
+
+  /// `config dump` takes it, and containerd starts, but serves no kubelet.
+  private static final Pattern MIRRORS_AND_FOLDER =
+      Pattern.compile("registry]\\s+config_path = '[^'](?s:.*)registry\\.mirrors\\.");
+
   private static final Pattern IMPORTS =
       Pattern.compile("(?m)^\\s*imports\\s*=\\s*\\[(?:#.*+|[^]#]++)*+]");
   private static final Pattern EMPTY_VALUE =
@@ -52,6 +57,9 @@ public record ContainerdTrial(String config, Map<String, String> texts) {
           .forEach(key -> losses.add("would ignore " + key));
     }
     GONE.matcher(whole.text()).results().forEach(it -> losses.add("has no " + it.group()));
+    if (MIRRORS_AND_FOLDER.matcher(whole.text()).find()) {
+      losses.add("takes no registry.mirrors beside registry.config_path");
+    }
     return losses.stream().distinct().toList();
   }
 

@@ -75,6 +75,7 @@ class UpgradeLossesTest {
         .contains(
             "on w-1: v2.3.8 would ignore registry.configs.harbor.tls",
             "hosts.toml",
+            "delete all tables registry.mirrors",
             "on w-2: v2.3.8 lacks runtime-v1");
   }
 

@@ -125,6 +125,16 @@ class FileTrialsTest {
   }
 
   @Test
+  void mirrorsBesideAFolderOfRegistriesAreNamedThoughTheDumpIsSilent() throws Exception {
+    String dump = "[images.registry]\n  config_path = '%s'\n\n  [images.registry.mirrors%s]\n";
+
+    assertThat(lostOf(dump.formatted("/certs.d", ".'docker.io'")))
+        .containsExactly("takes no registry.mirrors beside registry.config_path");
+    assertThat(lostOf(dump.formatted("", ".'docker.io'"))).isEmpty();
+    assertThat(lostOf(dump.formatted("/certs.d", ""))).isEmpty();
+  }
+
+  @Test
   void aContainerdThatDoesNotRunHereRefusesNothingAndIsNoYes() throws Exception {
     FileTrials.Answer answer = containerd("echo no GLIBC_2.34; exit 1", Map.of(CONFIG, ""));
 

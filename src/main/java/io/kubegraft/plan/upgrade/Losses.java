@@ -42,6 +42,16 @@ public record Losses(
           "runtime-v1",
           "runtime-runc-v1");
 
+  /// With one of those tables left beside `config_path`, the old containerd serves no kubelet
+  /// either.
+  private static final String TO_HOSTS_TOML =
+      "Give each registry a file /etc/containerd/certs.d/HOST:PORT/hosts.toml, named as in its images,"
+          + " with a table [host.\"https://ADDRESS\"] for it or each of its mirrors, and ca = \"FILE\" or"
+          + " skip_verify = true below. In containerd's configuration delete all tables"
+          + " registry.mirrors and registry.configs.*.tls, and set config_path ="
+          + " \"/etc/containerd/certs.d\" in the table registry (Kubespray up to v2.26:"
+          + " containerd_use_config_path: true). Restart containerd, and try crictl pull";
+
   /// kubeadm sets these for each host.
   private static final Set<String> HOSTS_OWN = Set.of("containerRuntimeEndpoint", "resolvConf");
 
@@ -69,9 +79,8 @@ public record Losses(
           }
         });
     String advice =
-        why.stream().anyMatch(it -> it.matches("would ignore registry\\.configs\\..*\\.tls"))
-            ? ". A registry's TLS settings and mirrors belong in /etc/containerd/certs.d/HOST/hosts.toml"
-                + " (ca, skip_verify), with registry.config_path set to that folder"
+        why.stream().anyMatch(it -> it.matches(".*registry\\.(configs\\..*\\.tls|mirrors .*)"))
+            ? ". " + TO_HOSTS_TOML
             : "";
     return why.isEmpty()
         ? Optional.empty()

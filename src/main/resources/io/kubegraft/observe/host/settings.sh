@@ -9,14 +9,20 @@ imports_of() {
     tr ',' '\n' | sed -n "s/^[^\"']*[\"']\([^\"']*\).*/\1/p"
 }
 
+# A text in three quotes, such as the JSON key of a service account, may have many lines.
+without_passwords() {
+  key="(password|auth|identitytoken)[\"']?[[:space:]]*=[[:space:]]*" three="('{3}|\"{3})"
+  sed -E -e ':more' -e "/^[^#]*$key$three/I{" -e "/$three.*$three/!{" -e '$!{N;bmore' -e '}' -e '}' -e '}' \
+    -e "s/($key)($three.*$three|\"([^\"\\\\]|\\\\.)+\"|'[^']+')/\\1\"CUT\"/gI" "$1"
+}
+
 # containerd_file PATH [IMPORTER…]: it, and what it imports.
 containerd_file() (
   [ -f "$1" ] && [ $# -le 8 ] || exit 0
   file=$1
   shift
   for importer; do [ "$importer" != "$file" ] || exit 0; done
-  sed -E "s/((password|auth|identitytoken)[\"']?[[:space:]]*=[[:space:]]*)(\"([^\"\\\\]|\\\\.)+\"|'[^']+')/\\1\"CUT\"/gI" "$file" |
-    tell containerd-file "$file"
+  without_passwords "$file" | tell containerd-file "$file"
   imports_of "$file" | while read -r pattern; do
     case $pattern in /*) ;; *) pattern=${file%/*}/$pattern ;; esac
     IFS=

@@ -56,6 +56,16 @@ class SettingsProbeTest {
   }
 
   @Test
+  void aPasswordOfManyLinesIsCutAndWhatFollowsItIsNot() {
+    host.file(
+        CONFIG,
+        "# password = '''\na = 1\npassword = '''\n{\"key\": \"secret\"}\n'''\nb = 2\nauth = \"\"\"secret\"\"\"\n");
+
+    assertThat(SettingsProbe.containerd(host).texts().values())
+        .containsExactly("# password = '''\na = 1\npassword = \"CUT\"\nb = 2\nauth = \"CUT\"\n");
+  }
+
+  @Test
   void containerdTellsWhatIsInUseAndDeprecated() {
     SettingsFiles.OfContainerd read = SettingsProbe.containerd(host);
 
