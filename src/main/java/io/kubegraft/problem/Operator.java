@@ -54,7 +54,7 @@ public record Operator(
 
     /// Everything of it that goes before the host.
     private String options() {
-      return jump.map(way -> "-J " + way + " ").orElse("")
+      return jump.map(way -> "-J " + Shell.word(way) + " ").orElse("")
           + key.map(file -> "-i " + Shell.word(file) + " ").orElse("")
           + port.map(number -> "-p " + number + " ").orElse("");
     }
@@ -113,7 +113,8 @@ public record Operator(
         Stream.of(nameless(hint).map(host -> "on " + host).orElse(""), hint.comment())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
-    return comment.isEmpty() ? line : line + "   # " + comment;
+    // A second line of a comment would be a command.
+    return comment.isEmpty() ? line : line + "   # " + comment.replaceAll("\\R", " ");
   }
 
   /// The host, where the line has only its address.
@@ -149,11 +150,11 @@ public record Operator(
 
   private String ssh(String host, String command) {
     Login login = hosts.getOrDefault(host, Login.PLAIN);
-    return "ssh %s%s%s %s"
+    return "ssh %s%s %s"
         .formatted(
             login.options(),
-            login.user().map(user -> user + "@").orElse(""),
-            login.address().orElse(host),
+            Shell.word(
+                login.user().map(user -> user + "@").orElse("") + login.address().orElse(host)),
             Shell.quote(login.sudo() ? asRoot(command) : command));
   }
 

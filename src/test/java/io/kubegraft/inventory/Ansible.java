@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// The real Ansible, as the judge of what an inventory means. Its programs run many times in forks
 /// of one Python process, in an empty directory, with an empty home and no configuration.
-final class Ansible implements AutoCloseable {
+public final class Ansible implements AutoCloseable {
   static final ObjectMapper JSON =
       JsonMapper.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
 
@@ -30,7 +30,7 @@ final class Ansible implements AutoCloseable {
   private final BufferedReader answers;
   private final Path empty;
 
-  record Answer(int status, String out, String err) {}
+  public record Answer(int status, String out, String err) {}
 
   private Ansible(Process process, Path empty) {
     this.process = process;
@@ -40,7 +40,7 @@ final class Ansible implements AutoCloseable {
   }
 
   /// Skips the test, saying why, where there is no Ansible.
-  static Ansible startOrSkip(Path empty) {
+  public static Ansible startOrSkip(Path empty) {
     Optional<Path> program = onPath("ansible-inventory");
     assumeTrue(
         program.isPresent(),
@@ -108,7 +108,7 @@ final class Ansible implements AutoCloseable {
   }
 
   /// `ansible-inventory --list`.
-  Answer list(List<Path> sources, List<String> extraVars) {
+  public Answer list(List<Path> sources, List<String> extraVars) {
     List<String> argv = new ArrayList<>(List.of("ansible-inventory", "--list"));
     addSources(sources, argv);
     for (String extra : extraVars) {

@@ -194,4 +194,10 @@ class NextTest {
     assertThat(OptionalInt.of(process.exitValue())).as(said).hasValue(0);
     return said;
   }
+
+  @Test
+  void aCommentStaysOnItsLineAndAHostIsOneWord() {
+    assertThat(Next.on("a b", "true").as("one\ntwo").inWords(Operator.unknown()))
+        .isEqualTo("ssh 'a b' 'true'   # one two");
+  }
 }

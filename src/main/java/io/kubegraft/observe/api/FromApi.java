@@ -8,6 +8,7 @@ import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.DaemonSet;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.Reported;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,10 @@ final class FromApi {
   static Node node(io.fabric8.kubernetes.api.model.Node node) {
     var status = node.getStatus();
     var info = status.getNodeInfo();
-    List<NodeAddress> addresses = orEmpty(status.getAddresses());
+    List<NodeAddress> addresses =
+        orEmpty(status.getAddresses()).stream()
+            .filter(address -> isUsable(text(address.getType()), text(address.getAddress())))
+            .toList();
     return new Node(
         node.getMetadata().getName(),
         addresses.stream().map(NodeAddress::getAddress).collect(Collectors.toSet()),
@@ -41,15 +45,20 @@ final class FromApi {
             .map(taint -> taint(taint.getKey(), taint.getValue(), taint.getEffect()))
             .sorted()
             .toList(),
-        info == null ? "" : text(info.getKubeletVersion()),
-        info == null ? "" : text(info.getContainerRuntimeVersion()),
-        info == null ? "" : text(info.getArchitecture()),
-        info == null ? "" : text(info.getOsImage()),
-        info == null ? "" : text(info.getKernelVersion()),
-        info == null ? "" : text(info.getMachineID()),
-        info == null ? "" : text(info.getSystemUUID()),
+        info == null ? "" : Reported.word(info.getKubeletVersion()),
+        info == null ? "" : Reported.word(info.getContainerRuntimeVersion()),
+        info == null ? "" : Reported.word(info.getArchitecture()),
+        info == null ? "" : Reported.line(info.getOsImage()),
+        info == null ? "" : Reported.word(info.getKernelVersion()),
+        info == null ? "" : Reported.line(info.getMachineID()),
+        info == null ? "" : Reported.line(info.getSystemUUID()),
         Instant.parse(node.getMetadata().getCreationTimestamp()),
         orEmpty(node.getSpec().getPodCIDRs()));
+  }
+
+  /// The API server takes whatever a kubelet reports.
+  private static boolean isUsable(String type, String address) {
+    return Reported.isAddress(address) || (!type.endsWith("IP") && Reported.isName(address));
   }
 
   private static Health ready(io.fabric8.kubernetes.api.model.Node node) {
@@ -57,10 +66,11 @@ final class FromApi {
         .filter(condition -> "Ready".equals(condition.getType()))
         .findFirst()
         .<Health>map(condition ->
-            switch (condition.getStatus()) {
+            switch (text(condition.getStatus())) {
               case "True" -> Health.healthy();
-              case "False" -> new Health.Unhealthy("NotReady: " + text(condition.getMessage()));
-              default -> new Health.Unknown(text(condition.getMessage()));
+              case "False" ->
+                  new Health.Unhealthy("NotReady: " + Reported.line(condition.getMessage()));
+              default -> new Health.Unknown(Reported.line(condition.getMessage()));
             })
         .orElseGet(() -> new Health.Unknown("its kubelet has not reported yet"));
   }
@@ -116,9 +126,15 @@ final class FromApi {
     boolean ready = isReady(pod);
     return new ApiServer(
         text(pod.getSpec().getNodeName()),
-        flag(command, "advertise-address"),
-        flag(command, "secure-port").map(Integer::parseInt).orElse(6443),
-        flag(command, "etcd-servers").map(list -> List.of(list.split(","))).orElse(List.of()),
+        flag(command, "advertise-address").filter(Reported::isAddress),
+        flag(command, "secure-port")
+            .filter(port -> port.matches("[0-9]{1,5}"))
+            .map(Integer::parseInt)
+            .orElse(6443),
+        flag(command, "etcd-servers").stream()
+            .flatMap(list -> Stream.of(list.split(",")))
+            .map(url -> Reported.isUrl(url) ? url : Reported.word(url))
+            .toList(),
         ready ? Health.healthy() : new Health.Unhealthy("its pod is not Ready"));
   }
 

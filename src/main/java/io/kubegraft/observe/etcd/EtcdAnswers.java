@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kubegraft.cluster.EtcdAlarm;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.Reported;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ final class EtcdAnswers {
   /// `memberID:10501334649042878790 alarm:NOSPACE `
   private static final Pattern ALARM = Pattern.compile("memberID:(\\d{1,20}) alarm:([A-Z]+)\\s*");
 
+  /// Ends a peer URL that is not as etcd has it.
+  private static final String ODD = "_odd";
+
   private EtcdAnswers() {}
 
   static List<EtcdMember> members(JsonNode answer) {
@@ -27,21 +31,35 @@ final class EtcdAnswers {
   }
 
   /// A member as a list tells of it; nobody has asked itself.
+  ///
+  /// Names and URLs go into commands and into /etc/etcd.env, which shells read. An odd one is
+  /// replaced, and that is all: were the member called ill or silent for it, it could be removed or
+  /// recovered from as if it were dead.
   private static EtcdMember member(JsonNode entry) {
-    List<String> clientUrls = strings(entry.path("clientURLs"));
+    String id = hex(entry.path("ID").asText());
+    String name = entry.path("name").asText();
+    List<String> told = strings(entry.path("clientURLs"));
+    List<String> usable = told.stream().filter(Reported::isUrl).toList();
     return new EtcdMember(
-        hex(entry.path("ID").asText()),
-        entry.path("name").asText(),
-        strings(entry.path("peerURLs")),
-        clientUrls,
+        id,
+        name.isEmpty() || Reported.isName(name) ? name : id,
+        strings(entry.path("peerURLs")).stream().map(EtcdAnswers::peerUrl).toList(),
+        usable.isEmpty() && !told.isEmpty() ? List.of("https://odd-url.invalid:2379") : usable,
         entry.path("isLearner").asBoolean(),
         false,
-        clientUrls.isEmpty()
+        told.isEmpty()
             ? new Health.Unhealthy("added, but never started")
             : new Health.Unknown("not asked"),
         0,
         0,
         "");
+  }
+
+  /// An odd one keeps its host, by which the member's machine is found.
+  private static String peerUrl(String told) {
+    return Reported.isUrl(told)
+        ? told
+        : "https://" + told.replaceFirst("^[a-z]+://", "").replaceAll("[^\\w.:-]", "_") + ODD;
   }
 
   /// What a member's status says of itself. An alarm stands in everybody's.
@@ -60,7 +78,7 @@ final class EtcdAnswers {
   private static String error(EtcdMember member, List<EtcdMember> all, String error) {
     Matcher raised = ALARM.matcher(error);
     if (!raised.matches()) {
-      return error;
+      return Reported.line(error);
     }
     String id = hex(raised.group(1));
     String name = raised.group(2);
@@ -90,6 +108,15 @@ final class EtcdAnswers {
             .toList();
     if (!sick.isEmpty()) {
       return new Health.Unhealthy(String.join("; ", sick));
+    }
+    // A new member would be told this URL, and would not start.
+    for (EtcdMember member : members) {
+      if (member.peerUrls().stream().anyMatch(url -> url.endsWith(ODD))) {
+        return new Health.Unhealthy(
+            "the peer URL of member %s has signs that a shell would read; etcdctl member update"
+                    .formatted(member.id())
+                + " changes it");
+      }
     }
     if (clusterIds.size() != 1) {
       return new Health.Unhealthy("members have different cluster IDs: " + clusterIds);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.Reported;
 import io.kubegraft.cluster.UrlHost;
 import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.call.EtcdCallException;
@@ -208,7 +209,7 @@ public final class EtcdApi implements AutoCloseable {
             EtcdAnswers.health(silent, all, status, leader),
             status.path("dbSize").asLong(),
             status.path("raftIndex").asLong(),
-            status.path("version").asText());
+            Reported.word(status.path("version").asText()));
       } catch (EtcdCallException e) {
         return silent.with(new Health.Unhealthy(e.getMessage()));
       }

@@ -1,5 +1,6 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.Reported;
 import io.kubegraft.remote.Host;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ public final class NameProbe {
         .stdout()
         .lines()
         .map(line -> line.split(" ", 2)[0])
+        .filter(Reported::isAddress)
         .distinct()
         .toList();
   }

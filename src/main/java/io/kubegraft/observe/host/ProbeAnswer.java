@@ -2,6 +2,7 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.Reported;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -76,15 +77,15 @@ final class ProbeAnswer {
     Map<String, String> os = osRelease();
     Map<String, String> units = units(ask.allUnits());
     return new HostFacts(
-        first("hostname").strip(),
-        first("machine-id").strip(),
-        first("product-uuid").strip(),
-        architecture(first("machine").strip()),
-        os.getOrDefault("ID", ""),
+        Reported.line(first("hostname")),
+        Reported.line(first("machine-id")),
+        Reported.line(first("product-uuid")),
+        architecture(Reported.word(first("machine"))),
+        Reported.word(os.get("ID")),
         words(os.getOrDefault("ID_LIKE", "")),
-        os.getOrDefault("VERSION_ID", ""),
-        os.getOrDefault("PRETTY_NAME", os.getOrDefault("NAME", "")),
-        first("kernel").strip(),
+        Reported.word(os.get("VERSION_ID")),
+        Reported.line(os.getOrDefault("PRETTY_NAME", os.get("NAME"))),
+        Reported.word(first("kernel")),
         addresses(),
         network(),
         cpus(first("cpus").strip()),
@@ -107,7 +108,7 @@ final class ProbeAnswer {
         cgroupControllers(),
         selinux(first("selinux").strip()),
         words(first("uid")).stream().skip(2).findFirst().equals(Optional.of("0")),
-        first("login").strip(),
+        Reported.line(first("login")),
         leftovers(),
         reaches(),
         Set.copyOf(all("missing")),
@@ -193,7 +194,8 @@ final class ProbeAnswer {
     for (String line : all("inet6")) {
       addresses.add(inet6(words(line).getFirst()));
     }
-    addresses.removeIf(address -> address.startsWith("127.") || address.equals("::1"));
+    addresses.removeIf(address ->
+        !Reported.isAddress(address) || address.startsWith("127.") || address.equals("::1"));
     return addresses;
   }
 
@@ -202,7 +204,9 @@ final class ProbeAnswer {
     Map<String, Integer> prefixes = new LinkedHashMap<>();
     for (String line : all("ip")) {
       Matcher address = LINK_ADDRESS.matcher(line);
-      if (address.find() && !MADE_LINK.matcher(address.group(1)).matches()) {
+      if (address.find()
+          && Reported.isAddress(address.group(2))
+          && !MADE_LINK.matcher(address.group(1)).matches()) {
         prefixes.put(address.group(2), Integer.valueOf(address.group(3)));
       }
     }

@@ -3,11 +3,12 @@ package io.kubegraft.view.cluster;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.Reported;
 import io.kubegraft.plan.role.ControlPlaneTaints;
+import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.problem.Operator;
-import java.net.URI;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import java.util.stream.Stream;
 /// An inventory of the cluster as it is, for whoever has none: with Kubespray's groups, so that a
 /// plan made with it finds nothing to do.
 public final class InventoryText {
+  /// A host of this name would be the way to all others.
+  private static final String JUMP_HOST = "bastion";
+
   private InventoryText() {}
 
   /// @param login how the host was logged in to that the cluster was read through
@@ -43,39 +47,46 @@ public final class InventoryText {
     nodes.forEach(node -> hosts.put(node.name(), node.internalIp()));
     TreeSet<String> etcd = new TreeSet<>();
     members.forEach((address, called) -> {
-      // The node that it runs on, else a host of its own.
+      // The node that it runs on, else a host of its own. Any worker can report the address, too.
       String name =
           nodes.stream()
               .filter(node -> node.addresses().contains(address))
+              .max(Comparator.comparing(Node::controlPlane))
               .map(Node::name)
-              .findFirst()
-              .orElse(called);
+              .orElse(hosts.containsKey(called) ? address : called);
       hosts.putIfAbsent(name, Optional.of(address));
       etcd.add(name);
     });
     StringBuilder text =
         new StringBuilder(
             "# Made from the live cluster. Check how each host is logged in to.\n[all]\n");
-    hosts.forEach((name, address) ->
-        text.append(name)
-            .append(
-                address
-                    .map(it -> (named.contains(name) ? "" : " ansible_host=" + it) + " ip=" + it)
-                    .orElse(""))
-            .append('\n'));
+    hosts.forEach((name, address) -> {
+      text.append(listed(name));
+      address.ifPresent(it ->
+          text.append(named.contains(listed(name)) ? "" : " ansible_host=" + it)
+              .append(Reported.isAddress(it) ? " ip=" + it : ""));
+      text.append(name.equals(JUMP_HOST) ? " kube_override_hostname=" + name : "").append('\n');
+    });
     List<String> variables = variables(login);
     if (!variables.isEmpty()) {
       group(text, "all:vars", variables);
     }
     group(text, "kube_control_plane", names(nodes.stream().filter(Node::controlPlane)));
-    group(text, "etcd", List.copyOf(etcd));
+    group(text, "etcd", etcd.stream().map(InventoryText::listed).toList());
     group(text, "kube_node", names(nodes.stream().filter(InventoryText::takesWorkloads)));
     group(text, "k8s_cluster:children", List.of("kube_control_plane", "kube_node"));
     return text.toString();
   }
 
+  private static String listed(String name) {
+    return name.equals(JUMP_HOST) ? name + "_host" : name;
+  }
+
   private static Optional<String> address(EtcdMember member) {
-    return member.peerUrls().stream().map(URI::create).map(UrlHost::of).findFirst();
+    return member.peerUrls().stream()
+        .map(HostPort::hostOfUrl)
+        .filter(host -> Reported.isAddress(host) || Reported.isName(host))
+        .findFirst();
   }
 
   /// Kubespray's control planes do where they are in kube_node, too.
@@ -84,7 +95,7 @@ public final class InventoryText {
   }
 
   private static List<String> names(Stream<Node> nodes) {
-    return nodes.map(Node::name).toList();
+    return nodes.map(Node::name).map(InventoryText::listed).toList();
   }
 
   private static List<String> variables(Operator.Login login) {

@@ -7,8 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.cluster.EtcdAlarm;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.Reported;
+import io.kubegraft.plan.role.HostPort;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class EtcdAnswersTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,5 +40,47 @@ final class EtcdAnswersTest {
     assertThat(EtcdAlarm.in(other)).contains(EtcdAlarm.NOSPACE);
     assertThat(EtcdAlarm.in(full)).contains(EtcdAlarm.NOSPACE);
     assertThat(EtcdAlarm.in(Health.healthy())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd1, 10.0.0.1",
+    "cp-1.example.org, cp-1.example.org",
+    "Etcd_2, [2001:db8::1]",
+    "default, [fe80::1%25eth0]",
+    "3, db_3"
+  })
+  void usualNamesAndUrlsAreReadAsTheyAre(String name, String host) {
+    String peer = "https://" + host + ":2380";
+    String client = "http://" + host + ":2379/";
+
+    EtcdMember member = ListedMembers.one(17, name, peer, client);
+
+    assertThat(member.name()).isEqualTo(name);
+    assertThat(member.peerUrls()).containsExactly(peer);
+    assertThat(member.clientUrls()).containsExactly(client);
+  }
+
+  @Test
+  void aMemberWithAnOddPeerUrlIsStillAskedAndFoundOnItsHostAndNobodyJoins() {
+    EtcdMember listed =
+        ListedMembers.one(17, " ", "https://10.0.0.1:2380?$(id)", "https://10.0.0.1:2379");
+    List<EtcdMember> well = List.of(listed.with(Health.healthy()));
+
+    assertThat(listed.name()).as("it has started").isEqualTo("11");
+    assertThat(listed.health()).isEqualTo(new Health.Unknown("not asked"));
+    assertThat(listed.clientUrls()).containsExactly("https://10.0.0.1:2379");
+    assertThat(listed.peerUrls()).allMatch(Reported::isUrl);
+    assertThat(HostPort.hostOfUrl(listed.peerUrls().getFirst())).isEqualTo("10.0.0.1");
+    assertThat(EtcdAnswers.health(Set.of("c"), Set.of("11"), well).inWords())
+        .contains("unhealthy", "peer URL of member 11");
+  }
+
+  @Test
+  void aMemberWithOnlyAnOddClientUrlStillCountsAsOneThatMustAnswer() {
+    assertThat(
+            ListedMembers.one(17, "etcd1", "https://10.0.0.1:2380", "https://$(id):2379")
+                .clientUrls())
+        .containsExactly("https://odd-url.invalid:2379");
   }
 }

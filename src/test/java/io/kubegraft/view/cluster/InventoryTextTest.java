@@ -96,4 +96,15 @@ class InventoryTextTest {
             ansible_become=true
             """);
   }
+
+  @Test
+  void aMemberAtANameGetsNoIpAndNeverTheNameOfAnotherHost() {
+    assertThat(
+            InventoryText.of(
+                cluster.state().nodes(),
+                Map.of("db.example.org", "k8s-node4"),
+                Operator.Login.PLAIN,
+                Set.of()))
+        .contains("\ndb.example.org ansible_host=db.example.org\n", "[etcd]\ndb.example.org\n\n");
+  }
 }
