@@ -49,7 +49,7 @@ public record KubeletSetup(
     return config().equals(Optional.of("/etc/kubernetes/kubelet-config.yaml"));
   }
 
-  /// Whether it reads the file that `kubeadm upgrade` writes anew from ConfigMap kubelet-config.
+  /// Whether it reads the file that kubeadm makes of ConfigMap kubelet-config.
   public boolean isOfKubeadm() {
     return config().equals(Optional.of("/var/lib/kubelet/config.yaml"));
   }

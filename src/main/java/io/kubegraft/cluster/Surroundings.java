@@ -2,7 +2,6 @@ package io.kubegraft.cluster;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// What else of a cluster an upgrade concerns.
@@ -11,7 +10,6 @@ import java.util.Optional;
 /// @param alpha kinds of objects that are stored, and that only an alpha API serves
 /// @param storageDrivers names of its CSI drivers
 /// @param acceptsCgroup1 whether ConfigMap kubelet-config says `failCgroupV1: false`
-/// @param kubeletGates its feature gates
 /// @param caEnds the last day of its CA, if that is within a year
 /// @param falseMembers pods that kubeadm would take for members of etcd
 /// @param isKubeProxyAlwaysPulled whether its pods have `imagePullPolicy: Always`
@@ -20,14 +18,12 @@ public record Surroundings(
     List<StoredAlpha> alpha,
     List<String> storageDrivers,
     boolean acceptsCgroup1,
-    Map<String, Boolean> kubeletGates,
     Optional<LocalDate> caEnds,
     List<String> falseMembers,
     boolean isKubeProxyAlwaysPulled) {
   public Surroundings {
     alpha = List.copyOf(alpha);
     storageDrivers = List.copyOf(storageDrivers);
-    kubeletGates = Map.copyOf(kubeletGates);
     falseMembers = List.copyOf(falseMembers);
   }
 

@@ -385,7 +385,6 @@ final class Looks {
             List.of(),
             List.of(),
             false,
-            Map.of(),
             Optional.empty(),
             List.of(),
             false),

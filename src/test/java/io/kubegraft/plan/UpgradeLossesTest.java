@@ -6,6 +6,7 @@ import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ControlPlaneModel;
 import io.kubegraft.cluster.KubeadmPermission;
 import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.observe.host.RecordedControlPlane;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.upgrade.Losses;
@@ -92,7 +93,7 @@ class UpgradeLossesTest {
     assertThat(world.plan("1.36").notes().toString())
         .contains(
             "w-1: kubelet v1.36.3 does not know typo",
-            "differs in: maxPods, serverTLSBootstrap,",
+            "differ in: maxPods, serverTLSBootstrap.",
             "stay as they are, though kubeadm alone would write them anew: RoleBinding a (deleted)");
   }
 
@@ -107,5 +108,58 @@ class UpgradeLossesTest {
             List.of());
 
     assertThat(world.plan("1.36").refusals().toString()).contains("cp-1: kubeadm 1.36 would fail");
+  }
+
+  @Test
+  void aPatchReleaseRunsKubeadmTooButAWorkerThatCatchesUpDoesNot() {
+    world.losses =
+        new Losses(
+            Map.of("cp-1", files(Map.of(), "# ours\n" + FLAGS)),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(new KubeadmPermission("RoleBinding a", true, KubeadmPermission.OF_TOKENS)));
+    world.has("v1.35.4").has("v1.35.5");
+    world.kubelets.put("w-1", "v1.35.3");
+
+    assertThat(world.plan("1.35.5").refusals().toString()).contains("kubeadm 1.35 would fail");
+    assertThat(world.plan("1.35.4").refusals()).isEmpty();
+    assertThat(world.plan("1.35.4").notes().toString()).doesNotContain("RoleBinding");
+  }
+
+  @Test
+  void aManifestThatWasEditedByHandStopsOnlyAnUpgradeOfControlPlanes() {
+    world.models.put(
+        "cp-1",
+        new RecordedControlPlane("2.31")
+            .edited("kube-apiserver", "  containers:\n", "  containers:\n  - {name: kms}\n")
+            .model());
+    world.has("v1.35.4");
+    world.kubelets.put("w-1", "v1.35.3");
+
+    assertThat(world.plan("1.36").refusals().toString()).contains("container kms");
+    assertThat(world.plan("1.35.4").refusals()).isEmpty();
+  }
+
+  @Test
+  void anEditOfTheConfigMapThatReachesNoNodeIsNamedOnceWithTheWayToTakeIt() {
+    world.setup("w-1").config = "/var/lib/kubelet/config.yaml";
+    world.setup("w-2").config = "/etc/kubernetes/kubelet-config.yaml";
+    SettingsFiles old = files(Map.of("maxPods", "110"), FLAGS);
+    world.losses =
+        new Losses(
+            Map.of("cp-1", old, "w-1", old, "w-2", old),
+            Map.of(),
+            Map.of(),
+            Map.of("maxPods", "250"),
+            List.of());
+
+    assertThat(world.plan("1.36").notes())
+        .filteredOn(note -> note.text().contains("maxPods"))
+        .singleElement()
+        .satisfies(note ->
+            assertThat(note.text())
+                .contains("cp-1", "w-1", "\nkubeadm upgrade node phase kubelet-config")
+                .doesNotContain("w-2"));
   }
 }

@@ -308,14 +308,7 @@ public final class UpgradeWorld {
         losses,
         new ApiUse(deprecated, unread, webhooks),
         new Surroundings(
-            dns,
-            alpha,
-            drivers,
-            sharedAcceptsCgroup1,
-            Map.of(),
-            caEnds,
-            falseMembers,
-            kubeProxyAlwaysPulled),
+            dns, alpha, drivers, sharedAcceptsCgroup1, caEnds, falseMembers, kubeProxyAlwaysPulled),
         releases,
         companions);
   }

@@ -43,7 +43,6 @@ record SurroundingsReader(KubernetesClient client, CoreDns dns, StaticPods stati
             .sorted()
             .toList(),
         kubelets.acceptsCgroup1(),
-        kubelets.gates(),
         Optional.of(caEnds)
             .filter(end -> end.isBefore(now.plus(RENEWED)))
             .map(end -> LocalDate.ofInstant(end, ZoneOffset.UTC)),

@@ -11,6 +11,7 @@ import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class LossSurvey {
   private final FileTrials trials;
   private final Map<String, KubeletSetup> kubelets;
   private final Map<String, SettingsFiles> files;
+  private final String shared;
   private final Set<String> unasked = new TreeSet<>();
 
   /// By a warning, the oldest program that gives it.
@@ -40,11 +42,16 @@ final class LossSurvey {
   private final Map<Version, Map<String, List<String>>> ofContainerd = new HashMap<>();
 
   /// @param kubelets by inventory name, as the files are
+  /// @param shared the text of ConfigMap kubelet-config
   LossSurvey(
-      FileTrials trials, Map<String, KubeletSetup> kubelets, Map<String, SettingsFiles> files) {
+      FileTrials trials,
+      Map<String, KubeletSetup> kubelets,
+      Map<String, SettingsFiles> files,
+      String shared) {
     this.trials = trials;
     this.kubelets = kubelets;
     this.files = files;
+    this.shared = shared;
   }
 
   /// @param ofFlags names the versions that can be asked on this machine
@@ -64,6 +71,7 @@ final class LossSurvey {
       Map<String, List<String>> flags = ofFlags.kubelets().get(version);
       if (flags != null && release.architecture() == own()) {
         refused.put(version, kubelets(release, flags));
+        ofLaterHosts(release);
         heard(
             "kubeadm",
             version,
@@ -89,11 +97,28 @@ final class LossSurvey {
         texts.replaceAll((_, text) -> HOSTS_OWN.matcher(text).replaceAll(""));
         FileTrials.Answer answer =
             trials.kubelet(
-                release.file(ReleaseFile.KUBELET), ReleaseSurvey.arguments(setup, Map.of()), texts);
+                release.file(ReleaseFile.KUBELET), ReleaseSurvey.arguments(setup), texts);
         refused.put(host, heard("kubelet", release.version(), host, answer));
       }
     });
     return refused;
+  }
+
+  /// No host of the upgrade gets the ConfigMap's settings, so what is wrong with them stops
+  /// nothing.
+  private void ofLaterHosts(Release release) {
+    if (shared.isBlank() || kubelets.values().stream().noneMatch(KubeletSetup::isOfKubeadm)) {
+      return;
+    }
+    FileTrials.Answer answer =
+        trials.kubelet(release.file(ReleaseFile.KUBELET), List.of(), Map.of("config.yaml", shared));
+    List<String> said = new ArrayList<>(answer.warnings());
+    answer.refused().forEach(why -> said.add("would not start on a host that joins later: " + why));
+    heard(
+        "kubelet",
+        release.version(),
+        "ConfigMap kubelet-config",
+        new FileTrials.Answer(List.of(), said, answer.unknown()));
   }
 
   private void containerd(Version version, List<StoredCompanion> archives) {

@@ -35,15 +35,13 @@ import java.util.stream.Stream;
 /// Shows the cluster's settings to the programs of each release on the way.
 ///
 /// @param kubelets by inventory name
-/// @param sharedGates of ConfigMap kubelet-config
 record ReleaseSurvey(
     Trials trials,
     ClusterSpec spec,
     ClusterState state,
     RunningVersions running,
     Map<String, KubeletSetup> kubelets,
-    Map<String, ControlPlaneModel> controlPlanes,
-    Map<String, Boolean> sharedGates) {
+    Map<String, ControlPlaneModel> controlPlanes) {
   /// They tell hosts apart, and each would need a trial of its own.
   private static final Pattern HOSTS_OWN =
       Pattern.compile("--(node-ip|hostname-override|provider-id|node-labels)=.*");
@@ -120,10 +118,7 @@ record ReleaseSurvey(
     Map<String, Trials.Question> questions = new TreeMap<>();
     kubelets.forEach((host, setup) ->
         questions.put(
-            host,
-            new Trials.Question(
-                release.file(ReleaseFile.KUBELET),
-                arguments(setup, controlPlanes.containsKey(host) ? sharedGates : Map.of()))));
+            host, new Trials.Question(release.file(ReleaseFile.KUBELET), arguments(setup))));
     Map<String, List<String>> refused = new TreeMap<>();
     trials
         .ask(questions)
@@ -159,22 +154,16 @@ record ReleaseSurvey(
     return refused;
   }
 
-  /// @param shared gates that an upgrade of this host's control plane brings
-  static List<String> arguments(KubeletSetup setup, Map<String, Boolean> shared) {
+  static List<String> arguments(KubeletSetup setup) {
     List<String> arguments = new ArrayList<>(setup.arguments());
     arguments.removeIf(HOSTS_OWN.asMatchPredicate());
     if (!setup.pauseFlagIn().isEmpty()) {
       // A step takes it out in time.
       arguments.removeIf(argument -> argument.startsWith("--pod-infra-container-image"));
     }
-    Map<String, Boolean> gates = new HashMap<>(setup.gates());
-    if (setup.isOfKubeadm()) {
-      // kubeadm writes its file anew from there.
-      gates.putAll(shared);
-    }
-    if (!gates.isEmpty()) {
+    if (!setup.gates().isEmpty()) {
       arguments.add(
-          gates.entrySet().stream()
+          setup.gates().entrySet().stream()
               .map(gate -> gate.getKey() + "=" + gate.getValue())
               .sorted()
               .collect(Collectors.joining(",", "--feature-gates=", "")));

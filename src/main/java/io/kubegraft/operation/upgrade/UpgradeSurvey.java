@@ -65,7 +65,7 @@ public final class UpgradeSurvey {
   private final ApiUse use;
   private final Surroundings surroundings;
   private final String kubeadmConfig;
-  private final Map<String, String> sharedKubelet;
+  private final String sharedKubelet;
   private final List<KubeadmPermission> permissions;
   private final Map<String, SettingsFiles> files = new TreeMap<>();
   private final Map<String, KubeletSetup> kubelets = new TreeMap<>();
@@ -93,8 +93,7 @@ public final class UpgradeSurvey {
     this.use = ApiUseReader.read(cluster, state);
     this.surroundings = cluster.api().surroundings();
     this.kubeadmConfig = cluster.api().configMaps().clusterConfiguration();
-    this.sharedKubelet =
-        KubeletConfig.of(cluster.api().configMaps().kubeletConfiguration()).values();
+    this.sharedKubelet = cluster.api().configMaps().kubeletConfiguration();
     this.permissions = cluster.api().kubeadmPermissions().changed();
   }
 
@@ -184,17 +183,10 @@ public final class UpgradeSurvey {
           Next.here("ls -l " + Shell.word(wanted.folder())),
           e);
     }
-    LossSurvey losses = new LossSurvey(trials.files(), kubelets, files);
+    LossSurvey losses = new LossSurvey(trials.files(), kubelets, files, sharedKubelet);
     Verdicts verdicts =
         losses.ask(
-            new ReleaseSurvey(
-                    trials,
-                    spec,
-                    state,
-                    running,
-                    kubelets,
-                    controlPlanes,
-                    surroundings.kubeletGates())
+            new ReleaseSurvey(trials, spec, state, running, kubelets, controlPlanes)
                 .verdicts(wanted.to(), releases, companions),
             releases,
             companions,
@@ -209,7 +201,12 @@ public final class UpgradeSurvey {
         members,
         silent,
         verdicts,
-        new Losses(files, losses.ofContainerd(), losses.warnings(), sharedKubelet, permissions),
+        new Losses(
+            files,
+            losses.ofContainerd(),
+            losses.warnings(),
+            KubeletConfig.of(sharedKubelet).values(),
+            permissions),
         use,
         surroundings,
         releases,

@@ -102,12 +102,36 @@ public record Losses(
         .toList();
   }
 
-  /// @param rewritten control planes whose kubelets read the file that kubeadm writes
-  List<Note> notes(List<String> rewritten, ClusterSettings settings) {
+  List<Note> ofNewPrograms() {
+    return new TreeMap<>(warnings)
+        .entrySet().stream()
+            .map(it -> new Note(Many.names(it.getValue()) + ": " + it.getKey()))
+            .toList();
+  }
+
+  /// kubeadm's users edit the ConfigMap, and expect the next upgrade to bring that to every node.
+  ///
+  /// @param hosts whose kubelets read the file that kubeadm makes of the ConfigMap
+  List<Note> ofOwnSettings(List<String> hosts) {
+    return hosts.stream()
+        .sorted()
+        .collect(Collectors.groupingBy(this::ownSettings, TreeMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .filter(it -> !it.getKey().isEmpty())
+        .map(it ->
+            new Note(
+                ("%s: the kubelet keeps its own settings, and does not get those of ConfigMap"
+                        + " kubelet-config, as it would from kubeadm alone. They differ in: %s. To"
+                        + " take the ConfigMap's in their place, run there after the upgrade (with"
+                        + " --patches FOLDER if you have patches):")
+                    .formatted(Many.names(it.getValue()), it.getKey()),
+                List.of("kubeadm upgrade node phase kubelet-config && systemctl restart kubelet")))
+        .toList();
+  }
+
+  List<Note> ofPermissions(ClusterSettings settings) {
     List<Note> notes = new ArrayList<>();
-    new TreeMap<>(warnings)
-        .forEach((words, where) -> notes.add(new Note(Many.names(where) + ": " + words)));
-    rewritten.forEach(host -> ownSettings(host).ifPresent(notes::add));
     permissions(true, settings)
         .ifPresent(them ->
             notes.add(
@@ -122,9 +146,10 @@ public record Losses(
     return notes;
   }
 
-  private Optional<Note> ownSettings(String host) {
+  private String ownSettings(String host) {
     return Optional.ofNullable(files.get(host))
         .map(SettingsFiles::kubeletValues)
+        .filter(_ -> !sharedKubelet.isEmpty())
         .map(own ->
             Stream.concat(own.keySet().stream(), sharedKubelet.keySet().stream())
                 .filter(key -> !HOSTS_OWN.contains(key))
@@ -133,12 +158,7 @@ public record Losses(
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", ")))
-        .filter(keys -> !keys.isEmpty())
-        .map(keys ->
-            new Note(
-                ("the kubelet on %s keeps its own settings. ConfigMap kubelet-config, which new nodes"
-                        + " and an upgrade by kubeadm alone take, differs in: %s")
-                    .formatted(host, keys)));
+        .orElse("");
   }
 
   private Optional<String> permissions(boolean staying, ClusterSettings settings) {

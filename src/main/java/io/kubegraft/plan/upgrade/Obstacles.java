@@ -2,12 +2,12 @@ package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
@@ -29,7 +29,12 @@ import java.util.stream.Stream;
 /// @param from the minor version of the oldest API server
 /// @param drained names of the nodes that are emptied on the way
 public record Obstacles(
-    UpgradeFindings found, UpgradeRequest wanted, LiveHosts live, Minor from, Set<String> drained) {
+    UpgradeFindings found,
+    UpgradeRequest wanted,
+    LiveHosts live,
+    Minor from,
+    List<Pass> passes,
+    Set<String> drained) {
   public List<Refusal> refusals() {
     return Stream.of(
             removedApis(),
@@ -67,7 +72,10 @@ public record Obstacles(
         .losses()
         .refusals(
             found.controlPlanes().keySet(),
-            Stream.iterate(from.next(), this::isOnTheWay, Minor::next).toList());
+            passes.stream()
+                .filter(Pass::controlPlanes)
+                .map(pass -> pass.version().minor())
+                .toList());
   }
 
   /// A kubelet whose configuration kubeadm writes from the ConfigMap would not start.
@@ -233,18 +241,20 @@ public record Obstacles(
                   + " are deprecated: look in the release notes whether they go on the way, and"
                   + " whether their objects must be deleted first"));
     }
-    notes.addAll(
-        found
-            .losses()
-            .notes(
-                found.controlPlanes().keySet().stream()
-                    .filter(host ->
-                        Optional.ofNullable(found.kubelets().get(host))
-                            .filter(KubeletSetup::isOfKubeadm)
-                            .isPresent())
-                    .sorted()
-                    .toList(),
-                found.state().settings()));
+    notes.addAll(found.losses().ofNewPrograms());
+    if (!passes.isEmpty()) {
+      notes.addAll(
+          found
+              .losses()
+              .ofOwnSettings(
+                  found.kubelets().entrySet().stream()
+                      .filter(it -> it.getValue().isOfKubeadm() && wanted.covers(it.getKey()))
+                      .map(Map.Entry::getKey)
+                      .toList()));
+    }
+    if (passes.stream().anyMatch(Pass::controlPlanes)) {
+      notes.addAll(found.losses().ofPermissions(found.state().settings()));
+    }
     if (!found.verdicts().unasked().isEmpty()) {
       notes.add(
           new Note(

@@ -109,7 +109,7 @@ public final class Upgrade {
     Set<String> drained = drained(going, passes);
     CompanionWay way = new CompanionWay(found, wanted, hosts, passes, going);
     Obstacles obstacles =
-        new Obstacles(found, wanted, hosts, versions.oldestServer().minor(), drained);
+        new Obstacles(found, wanted, hosts, versions.oldestServer().minor(), passes, drained);
     List<Refusal> late =
         Stream.of(
                 limits.limited(passes),
@@ -125,7 +125,9 @@ public final class Upgrade {
             .flatMap(Optional::stream)
             .collect(Collectors.toCollection(ArrayList::new));
     late.addAll(new EtcdObstacles(found, hosts, way).refusals(target));
-    late.addAll(admission.lostSettings());
+    if (passes.stream().anyMatch(Pass::controlPlanes)) {
+      late.addAll(admission.lostSettings());
+    }
     late.addAll(supplies.damaged());
     late.addAll(obstacles.refusals());
     Optional<Lacking> lacking = supplies.companions(passes, way);

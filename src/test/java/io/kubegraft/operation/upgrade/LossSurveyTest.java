@@ -46,7 +46,7 @@ class LossSurveyTest {
   }
 
   @Test
-  void eachHostGetsTheAnswersToItsOwnFiles(@TempDir Path folder) throws Exception {
+  void eachHostAndConfigMapGetsTheAnswersToItsOwnFiles(@TempDir Path folder) throws Exception {
     Path program =
         Files.writeString(
             Files.createDirectory(folder.resolve("bin")).resolve("containerd"), PROGRAM);
@@ -79,7 +79,7 @@ class LossSurveyTest {
         new KubeletSetup(
             "",
             Optional.empty(),
-            List.of(),
+            List.of("--config=/var/lib/kubelet/config.yaml"),
             Map.of(),
             2,
             false,
@@ -93,7 +93,8 @@ class LossSurveyTest {
         new LossSurvey(
             new Trials().files(),
             Map.of("w-1", setup, "w-2", setup),
-            Map.of("w-1", files("odd = 1"), "w-2", files("")));
+            Map.of("w-1", files("odd = 1"), "w-2", files("")),
+            "odd: shared");
 
     Verdicts verdicts =
         survey.ask(
@@ -110,6 +111,10 @@ class LossSurveyTest {
         .isEqualTo(Map.of("w-1", List.of("would ignore odd"), "w-2", List.of()));
     assertThat(survey.warnings())
         .isEqualTo(
-            Map.of("kubeadm v1.36.3 does not know old", List.of("ConfigMap kubeadm-config")));
+            Map.of(
+                "kubeadm v1.36.3 does not know old",
+                List.of("ConfigMap kubeadm-config"),
+                "kubelet v1.36.3 would not start on a host that joins later: odd: shared",
+                List.of("ConfigMap kubelet-config")));
   }
 }

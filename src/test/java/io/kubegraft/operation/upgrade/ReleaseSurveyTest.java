@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 
 /// What a new kubelet is asked.
 class ReleaseSurveyTest {
-  private static List<String> asked(String config) {
-    return ReleaseSurvey.arguments(
+  @Test
+  void gatesOfTheHostsFileAreAskedAsFlags() {
+    KubeletSetup setup =
         new KubeletSetup(
             "/usr/bin/kubelet",
             Optional.empty(),
-            List.of("--config=" + config),
+            List.of("--config=/var/lib/kubelet/config.yaml"),
             Map.of("Own", true),
             2,
             false,
@@ -35,15 +36,9 @@ class ReleaseSurveyTest {
             List.of(),
             List.of(),
             Optional.empty(),
-            Optional.empty()),
-        Map.of("Shared", false));
-  }
+            Optional.empty());
 
-  @Test
-  void gatesOfTheConfigMapCountWhereKubeadmWritesTheFileAnew() {
-    assertThat(asked("/var/lib/kubelet/config.yaml"))
-        .contains("--feature-gates=Own=true,Shared=false");
-    assertThat(asked("/etc/kubernetes/kubelet-config.yaml")).contains("--feature-gates=Own=true");
+    assertThat(ReleaseSurvey.arguments(setup)).contains("--feature-gates=Own=true");
   }
 
   @Test
@@ -54,7 +49,6 @@ class ReleaseSurveyTest {
             Specs.example("2-add-worker.ini"),
             new Clusters().state(),
             new RunningVersions(Map.of("k8s-node1", Set.of("v1.36.4")), Optional.empty(), "", ""),
-            Map.of(),
             Map.of(),
             Map.of());
 
@@ -94,7 +88,6 @@ class ReleaseSurveyTest {
             Specs.example("2-add-worker.ini"),
             cluster.state(),
             new RunningVersions(Map.of("k8s-node1", Set.of("v1.20.2")), Optional.empty(), "", ""),
-            Map.of(),
             Map.of(),
             Map.of());
 
