@@ -41,7 +41,7 @@ class OldContainerdIT {
 
     plan.mustBeOk();
     assertThat(plan.oneLine())
-        .contains("would ignore registry.configs.\"%s\".tls".formatted(REGISTRY))
+        .contains("would ignore registry.configs.%s.tls".formatted(REGISTRY))
         .contains("/etc/containerd/certs.d/HOST/hosts.toml");
     lab.must(
         MENDED,
