@@ -45,7 +45,7 @@ public record Losses(
   /// With one of those tables left beside `config_path`, the old containerd serves no kubelet
   /// either.
   private static final String TO_HOSTS_TOML =
-      "Give each registry a file /etc/containerd/certs.d/HOST:PORT/hosts.toml, named as in its images,"
+      "Give each registry a file /etc/containerd/certs.d/HOST/hosts.toml (HOST as in its images, with the port),"
           + " with a table [host.\"https://ADDRESS\"] for it or each of its mirrors, and ca = \"FILE\" or"
           + " skip_verify = true below. In containerd's configuration delete all tables"
           + " registry.mirrors and registry.configs.*.tls, and set config_path ="
