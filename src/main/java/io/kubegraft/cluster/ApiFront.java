@@ -33,6 +33,9 @@ public record ApiFront(
   public static final String KEEPALIVED = "keepalived";
   public static final String KUBE_VIP = "kube-vip";
 
+  /// kube-vip as a DaemonSet: the API tells of it, not a host.
+  public static final String KUBE_VIP_SET = "kube-vip-ds";
+
   public static final ApiFront NONE =
       new ApiFront(
           Set.of(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
@@ -82,7 +85,9 @@ public record ApiFront(
   /// @param where `FILE:LINE`
   /// @param change that makes it clear
   /// @param about the servers or virtual addresses that it concerns; none if it may concern any
-  public record Unclear(String where, String why, String change, List<String> about) {
+  /// @param mayStop whether an instance of keepalived is known well enough to take it away whole
+  public record Unclear(
+      String where, String why, String change, List<String> about, boolean mayStop) {
     public Unclear {
       about = List.copyOf(about);
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 /// @param images every image that its pods run
 /// @param hostPaths host folders and files that its pods mount
 /// @param ready on how many nodes its pod is ready
+/// @param kubeVip addresses or names that it moves between its nodes, if it runs kube-vip
 public record DaemonSet(
     String namespace,
     String name,
@@ -18,7 +19,8 @@ public record DaemonSet(
     List<Toleration> tolerations,
     Set<String> images,
     Set<String> hostPaths,
-    int ready) {
+    int ready,
+    Set<String> kubeVip) {
   /// The one field that `matchFields` knows.
   private static final String NAME = "metadata.name";
 
@@ -28,6 +30,29 @@ public record DaemonSet(
     tolerations = List.copyOf(tolerations);
     images = Set.copyOf(images);
     hostPaths = Set.copyOf(hostPaths);
+    kubeVip = Set.copyOf(kubeVip);
+  }
+
+  /// One that moves no address.
+  public DaemonSet(
+      String namespace,
+      String name,
+      Map<String, String> nodeSelector,
+      List<Term> nodeAffinity,
+      List<Toleration> tolerations,
+      Set<String> images,
+      Set<String> hostPaths,
+      int ready) {
+    this(
+        namespace,
+        name,
+        nodeSelector,
+        nodeAffinity,
+        tolerations,
+        images,
+        hostPaths,
+        ready,
+        Set.of());
   }
 
   /// A `nodeSelectorTerm` of required node affinity: all its expressions must hold; one term of the

@@ -1,7 +1,6 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import java.util.List;
@@ -54,8 +53,6 @@ public record PlanFingerprint(List<Item> steps, List<String> refused, List<Out> 
         digest.apply(ordered ? content + step.after().stream().sorted().toList() : content));
   }
 
-  private record KeepalivedPeers(List<String> peers, List<String> gone) {}
-
   private static Object compared(Action action) {
     return switch (action) {
       // What a host is held against has measurements in it that are others at every look, such as
@@ -64,8 +61,6 @@ public record PlanFingerprint(List<Item> steps, List<String> refused, List<Out> 
       case Action.Prepare prepare -> prepare.mends();
       // Other nodes may come and go before a saved plan is applied.
       case RemovalAction.CleanHost clean -> List.of(clean.nodeName(), clean.caFingerprint());
-      // Which instance is meant follows from the cluster's endpoint, and saved plans don't have it.
-      case ControlPlaneAction.KeepalivedPeers it -> new KeepalivedPeers(it.peers(), it.gone());
       default -> action;
     };
   }

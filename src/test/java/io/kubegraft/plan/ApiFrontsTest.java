@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ApiFront.Unclear;
 import io.kubegraft.cluster.ApiFront.Vrrp;
+import io.kubegraft.cluster.DaemonSet;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostFacts;
@@ -329,7 +330,7 @@ class ApiFrontsTest {
   private static ApiFront unclear(String... about) {
     return front(it -> {
       it.servers = servers(1, 2, 3);
-      it.unclear = List.of(new Unclear("/etc/x.conf:7", "why", "change it", List.of(about)));
+      it.unclear = List.of(new Unclear("/etc/x.conf:7", "why", "change it", List.of(about), false));
     });
   }
 
@@ -343,6 +344,45 @@ class ApiFrontsTest {
     Plans.assertRefused(
         without("k8s-node1", false, Map.of("k8s-node2", files(unclear()))),
         "k8s-node2: /etc/x.conf:7 is not understood");
+  }
+
+  private static ApiFront withCondition(Vrrp instance, String about) {
+    return front(it -> {
+      it.servers = servers(1, 2, 3);
+      it.instances = List.of(instance);
+      it.unclear = List.of(new Unclear("/etc/x.conf:7", "why", "change it", List.of(about), true));
+    });
+  }
+
+  private Plan withoutTheFirst(ApiFront others) {
+    return without("k8s-node1", false, Map.of("k8s-node2", files(others)));
+  }
+
+  @Test
+  void aConditionStopsOnlyWhatCopiesOrEditsItsInstance() {
+    ApiFront conditional = withCondition(multicast("api", ADDRESS), ADDRESS);
+    cluster.front("k8s-node1", withCondition(multicast("api", ADDRESS), "10.200.70.99"));
+    assertThat(plan().refusals()).isEmpty();
+
+    cluster.front("k8s-node1", conditional);
+    Plans.assertRefused(plan(), "is not understood");
+
+    assertThat(withoutTheFirst(conditional).steps())
+        .extracting(Step::id)
+        .contains("leave-address/k8s-node1", "haproxy/k8s-node2");
+  }
+
+  @Test
+  void nobodyLeavesWhereAConditionMayBeAboutPeers() {
+    Plans.assertRefused(
+        withoutTheFirst(withCondition(unicast(ADDRESS, "10.200.70.12"), ADDRESS)),
+        "is not understood");
+  }
+
+  @Test
+  void nobodyLeavesWhereTheApisAddressIsInAVariable() {
+    Plans.assertRefused(
+        withoutTheFirst(withCondition(multicast("api", "$VIP"), ADDRESS)), "is not understood");
   }
 
   @Test
@@ -420,6 +460,70 @@ class ApiFrontsTest {
     Plan plan = without("k8s-node1", false, Map.of("k8s-node2", plain, "k8s-node3", plain));
 
     assertThat(plan.refusals().toString()).contains("k8s-node1 has the API's address " + ADDRESS);
+  }
+
+  private void kubeVip(String address, Map<String, String> nodes) {
+    cluster.daemonSets.removeIf(set -> set.name().equals("vip"));
+    cluster.daemonSets.add(
+        new DaemonSet(
+            "kube-system",
+            "vip",
+            nodes,
+            List.of(),
+            List.of(new DaemonSet.Toleration("", "Exists", "", "")),
+            Set.of("ghcr.io/kube-vip/kube-vip:v1.0.0"),
+            Set.of(),
+            3,
+            Set.of(address)));
+  }
+
+  /// Whether it has the address now or not: it may win the next election.
+  @Test
+  void kubeVipOfADaemonSetIsEndedBeforeTheApiServerOfItsHost() {
+    kubeVip(ADDRESS, Map.of(Clusters.CONTROL_PLANE_LABEL, ""));
+
+    Plan plan = without("k8s-node1", false, Map.of());
+
+    assertThat(action(plan, "leave-address/k8s-node1").inWords())
+        .isEqualTo(
+            "stop the kubelet and the pod of kube-vip's DaemonSet; another control plane must take"
+                + " over "
+                + ADDRESS);
+    assertThat(before(plan, "leave-address/k8s-node1")).contains("drain/k8s-node1");
+    assertThat(before(plan, "stop/k8s-node1")).contains("leave-address/k8s-node1");
+    assertThat(plan.notes().toString()).doesNotContain("load balancer");
+  }
+
+  @Test
+  void kubeVipOfADaemonSetMayHaveTheEndpointByItsName() {
+    cluster.endpoint = Optional.of("api.example.org:6443");
+    kubeVip("api.example.org", Map.of());
+
+    assertThat(before(without("k8s-node1", false, Map.of()), "stop/k8s-node1"))
+        .contains("leave-address/k8s-node1");
+  }
+
+  @Test
+  void aDaemonSetForAnotherAddressOrForOtherNodesTakesNothingOver() {
+    cluster.seen("k8s-node1", 11, facts -> facts.addresses = Set.of("10.200.70.11", ADDRESS));
+
+    kubeVip("10.200.70.99", Map.of());
+    Plans.assertRefused(without("k8s-node1", false, Map.of()), "has the API's address");
+
+    kubeVip(ADDRESS, Map.of("only", "the first"));
+    Plans.assertRefused(without("k8s-node1", false, Map.of()), "has the API's address");
+  }
+
+  @Test
+  void aNewControlPlaneGetsKubeVipFromItsDaemonSet() {
+    cluster.front("k8s-node1", ApiFront.NONE);
+    kubeVip(ADDRESS, Map.of());
+
+    assertThat(plan().steps())
+        .extracting(Step::id)
+        .contains("join/k8s-node2")
+        .doesNotContain("share-address/k8s-node2");
+    assertThat(plan().notes().toString()).doesNotContain("load balancer");
   }
 
   private void joined(int number) {

@@ -18,11 +18,15 @@ import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Has a control plane that leaves give the API's virtual address to another one: keepalived and
 /// kube-vip are stopped there for good, and the API must answer at the address without them. If it
 /// doesn't, they are started again. haproxy is stopped last. A program that also serves something
 /// else goes on: keepalived without the API's instance.
+///
+/// kube-vip of a DaemonSet keeps the address as long as any API server answers it. The kubelet is
+/// stopped before it, or it would be started again and could win the next election.
 public final class AddressRelease implements Work {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration MOVE_LIMIT = Duration.ofSeconds(30);
@@ -43,11 +47,24 @@ public final class AddressRelease implements Work {
         && !(action.parts().contains(ApiFront.KUBE_VIP)
             && host.run("# look for kube-vip\nls /etc/kubernetes/manifests/kube-vip.y*ml", LIMIT)
                 .ok())
+        && !(hasDaemonSet() && podMayRun())
         && loadsDue().isEmpty()
         && !servesTheApi()
         && !hasAddress()
         // A run that was cut off may have stopped it before anybody else took over.
         && unanswered().isEmpty();
+  }
+
+  private boolean hasDaemonSet() {
+    return action.parts().contains(ApiFront.KUBE_VIP_SET);
+  }
+
+  private boolean podMayRun() {
+    return !host.must(
+            Script.of("look for kube-vip's pod", "graft/controlplane/kube-vip-pod.sh")
+                .then("unit_process kubelet; kube_vip_pod"),
+            LIMIT)
+        .isBlank();
   }
 
   /// Its files, if they have the API's instance, or are not understood.
@@ -91,20 +108,30 @@ public final class AddressRelease implements Work {
   @Override
   public String act(Progress progress) {
     Optional<KeepalivedConfig> config = keepalived().or(this::loadsDue);
-    config.ifPresent(it -> FrontChange.demandUnderstood(host, it.unclear(action.addresses())));
+    config.ifPresent(it ->
+        FrontChange.demandUnderstood(
+            host,
+            it.unclear(action.addresses()).stream()
+                .filter(unclear -> !(unclear.mayStop() && it.has(action.addresses())))
+                .toList()));
     Optional<KeepalivedConfig> goesOn =
         config.filter(
             it -> it.hasOtherThan(action.addresses()) && Processes.runs(host, ApiFront.KEEPALIVED));
     boolean stops = config.isPresent() && goesOn.isEmpty();
     String parts =
-        (stops ? ApiFront.KEEPALIVED : "")
-            + (action.parts().contains(ApiFront.KUBE_VIP) ? " " + ApiFront.KUBE_VIP : "");
+        action.parts().stream()
+            .filter(
+                part -> part.equals(ApiFront.KEEPALIVED) ? stops : !part.equals(ApiFront.HAPROXY))
+            .collect(Collectors.joining(" "));
     RunningKeepalived running = new RunningKeepalived(host);
     progress.at("giving the virtual address up");
     goesOn.ifPresent(it ->
         running.change(
             it, it.without(action.addresses()), () -> progress.at("reloading keepalived")));
     try {
+      if (hasDaemonSet()) {
+        Processes.endKubelet(host);
+      }
       host.must(
           Script.of("give the virtual address up", "graft/controlplane/address-stop.sh")
               .with("parts", parts)
@@ -114,7 +141,7 @@ public final class AddressRelease implements Work {
           .until(this::unanswered, Code.VIRTUAL_ADDRESS, Next.kubegraft("status").thenApply());
     } catch (RuntimeException e) {
       host.run(
-          Script.of("start keepalived again", "graft/controlplane/address-again.sh")
+          Script.of("take the virtual address back", "graft/controlplane/address-again.sh")
               .with("parts", parts),
           LIMIT);
       goesOn.ifPresent(it -> running.change(it.without(action.addresses()), it, () -> {}));
@@ -165,7 +192,8 @@ public final class AddressRelease implements Work {
       throw new StepException(
           Code.VIRTUAL_ADDRESS,
           host.name() + ": it still takes part in the API's virtual address",
-          Next.on(host.name(), "systemctl status keepalived haproxy").thenApply());
+          Next.on(host.name(), "systemctl status keepalived haproxy; pgrep -a kube-vip")
+              .thenApply());
     }
   }
 }

@@ -79,7 +79,7 @@ public final class AddressSharing implements Work {
       progress.at("starting keepalived");
       start(ApiFront.KEEPALIVED, wanted);
       progress.at("watching that only one host has the virtual address");
-      watch(progress);
+      watch(config.interval(action.addresses()), progress);
       progress.at("asking keepalived whether it could take the address over");
       awaitAble(progress);
     }
@@ -178,11 +178,13 @@ public final class AddressSharing implements Work {
       return;
     }
     String own = config.link(action.addresses()).orElse("");
+    int interval = config.interval(action.addresses());
     if (newcomer
             .run(
                 Script.of("listen for VRRP", "graft/controlplane/vrrp-heard.sh")
-                    .arguments(List.of(own, String.join(",", ownAddresses(holder.get())))),
-                LIMIT)
+                    .arguments(
+                        List.of(own, String.join(",", ownAddresses(holder.get())), "" + interval)),
+                LIMIT.multipliedBy(interval))
             .exit()
         == NOTHING_HEARD) {
       throw new StepException(
@@ -211,9 +213,9 @@ public final class AddressSharing implements Work {
     return hasAddress(newcomer) && others.stream().anyMatch(this::hasAddress);
   }
 
-  /// A backup takes over after three missed messages, each a second apart as a rule. One in a pod
-  /// starts later.
-  private void watch(Progress progress) {
+  /// A backup takes over after three missed messages, `interval` seconds apart. One in a pod starts
+  /// later.
+  private void watch(int interval, Progress progress) {
     new Waiting(REACH_LIMIT, PAUSE, progress)
         .until(
             () ->
@@ -222,7 +224,7 @@ public final class AddressSharing implements Work {
                     : Optional.of(newcomer.name() + ": keepalived does not run yet"),
             Code.VIRTUAL_ADDRESS,
             Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"));
-    for (int look = 0; look < LOOKS; look++) {
+    for (int look = 0; look < LOOKS * interval; look++) {
       if (isTaken()) {
         stopKeepalived();
         throw new StepException(

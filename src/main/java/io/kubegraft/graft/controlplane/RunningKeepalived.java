@@ -51,8 +51,7 @@ record RunningKeepalived(Host host) {
   /// @param state such as BACKUP
   private record Loaded(String state, List<String> addresses, List<String> peers) {}
 
-  /// What is wrong with the instances of these addresses. Nothing if keepalived does not tell what
-  /// it has loaded.
+  /// What is wrong with the instances of these addresses.
   ///
   /// @param peers that they must have
   /// @param gone peers that they must not have, unless it is their only one
@@ -68,7 +67,10 @@ record RunningKeepalived(Host host) {
     } else if (!output.ok()) {
       throw output.failure(host.name());
     } else if (output.stdout().isEmpty()) {
-      return Optional.empty();
+      return Optional.of(
+          host.name()
+              + ": keepalived writes no keepalived.data into its temporary folder on USR1, so it"
+              + " is not known what it has loaded");
     }
     List<Loaded> ours =
         loaded(output.stdout()).stream()

@@ -105,7 +105,8 @@ final class FromApi {
             .collect(Collectors.toSet()),
         set.getStatus() == null
             ? 0
-            : Objects.requireNonNullElse(set.getStatus().getNumberReady(), 0));
+            : Objects.requireNonNullElse(set.getStatus().getNumberReady(), 0),
+        KubeVip.addresses(pod));
   }
 
   static boolean isReady(Pod pod) {

@@ -67,9 +67,14 @@ public final class FrontProbe {
             .collect(
                 Collectors.groupingBy(
                     it -> it[0], Collectors.mapping(it -> it[1], Collectors.toList()))),
-        Stream.concat(
-                haproxy.stream().flatMap(it -> it.unclear().stream()),
-                keepalived.stream().flatMap(it -> it.unclear().stream()))
+        Stream.of(
+                haproxy.map(HaproxyConfig::unclear),
+                keepalived.map(KeepalivedConfig::unclear),
+                keepalived
+                    .filter(_ -> lines.contains("frontold keepalived"))
+                    .map(KeepalivedConfig::unclearInVersionOne))
+            .flatMap(Optional::stream)
+            .flatMap(List::stream)
             .toList());
   }
 

@@ -92,7 +92,8 @@ public final class HaproxyConfig {
                         line.span().where(),
                         why,
                         "give each API server a plain line: server NAME ADDRESS:PORT OPTIONS",
-                        written(backend))))
+                        written(backend),
+                        false)))
         .filter(unclear -> !unclear.about().isEmpty());
   }
 
@@ -241,14 +242,15 @@ public final class HaproxyConfig {
 
   /// The same as another host has it.
   ///
-  /// @param own gives a `bind` line that host's address
+  /// @param own gives a line with an address of this host that host's address
   public HaproxyConfig ofAnother(UnaryOperator<String> own) {
     return new HaproxyConfig(
         Span.edited(
             texts,
             sections.stream()
-                .flatMap(section -> section.named("bind"))
-                .map(bind -> bind.span().becomes(own.apply(bind.span().text())))
+                .flatMap(section -> section.named("bind", "source", "stats"))
+                .filter(line -> !line.word(0).equals("stats") || line.word(1).equals("socket"))
+                .map(line -> line.span().becomes(own.apply(line.span().text())))
                 .toList()),
         ports);
   }

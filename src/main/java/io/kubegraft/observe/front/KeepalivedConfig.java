@@ -2,6 +2,7 @@ package io.kubegraft.observe.front;
 
 import io.kubegraft.cluster.ApiFront.Unclear;
 import io.kubegraft.cluster.ApiFront.Vrrp;
+import io.kubegraft.observe.front.KeepalivedSyntax.Doubt;
 import io.kubegraft.observe.front.KeepalivedSyntax.Node;
 import io.kubegraft.observe.front.Span.Edit;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,6 +37,13 @@ public final class KeepalivedConfig {
       Pattern.compile(
           "(startup_|shutdown_|\\w*notify_fifo_)?script|misc_path|quorum_(up|down)"
               + "|notify(_(backup|deleted|down|fault|master\\w*|stop|up))?");
+
+  private static final Pattern ADDRESS =
+      Pattern.compile("([0-9]++\\.){3}[0-9]++|(\\p{XDigit}*+:){2,8}\\p{XDigit}*+");
+
+  /// A variable that may be a part of an address.
+  private static final Pattern PIECE =
+      Pattern.compile("[.:}]\\p{XDigit}*+\\$|\\$\\{[^}\n]*+}\\p{XDigit}*+[.:]");
 
   private final KeepalivedSyntax syntax;
 
@@ -94,6 +103,17 @@ public final class KeepalivedConfig {
     return nodes().filter(having(addresses)).findFirst().flatMap(it -> value(it, "interface"));
   }
 
+  /// The seconds between two messages of the instances of these addresses, rounded up.
+  public int interval(Collection<String> addresses) {
+    return nodes()
+        .filter(having(addresses))
+        .flatMap(it -> value(it, "advert_int").stream())
+        .filter(seconds -> seconds.matches("[1-9][0-9]{0,2}(\\.[0-9]*)?"))
+        .mapToInt(seconds -> (int) Math.ceil(Double.parseDouble(seconds)))
+        .max()
+        .orElse(1);
+  }
+
   /// host:port
   public List<String> realServers() {
     return syntax
@@ -132,7 +152,11 @@ public final class KeepalivedConfig {
   }
 
   public List<Unclear> unclear() {
-    List<Unclear> all = new ArrayList<>(syntax.unclear);
+    List<Unclear> all = new ArrayList<>();
+    for (Doubt it : syntax.doubts) {
+      all.add(
+          new Unclear(it.span().where(), it.why(), it.change(), about(it), it.staysInItsLine()));
+    }
     String main = syntax.texts.keySet().iterator().next();
     for (Node instance : nodes().filter(it -> !addresses(it).isEmpty()).toList()) {
       List<String> about = addresses(instance);
@@ -142,8 +166,21 @@ public final class KeepalivedConfig {
                 main + ":1",
                 "keepalived is started with this file, which a new host's would not read",
                 "move it to " + PATH + ", and start keepalived without -f",
-                about));
+                about,
+                false));
       }
+      syntax
+          .root
+          .listed("global_defs")
+          .filter(it -> it.word(0).matches("state_dump_file|data_use_instance"))
+          .forEach(it ->
+              all.add(
+                  new Unclear(
+                      it.span.where(),
+                      "keepalived's state, the proof of a change, is read only from keepalived.data",
+                      "take " + it.word(0) + " out, and reload keepalived",
+                      about,
+                      true)));
       List<String> paths =
           Stream.concat(Stream.of(instance), instance.below()).map(it -> it.span.path()).toList();
       syntax.includes.forEach((pattern, files) -> {
@@ -155,11 +192,49 @@ public final class KeepalivedConfig {
                       + pattern
                       + "` would also read the copy that is kept of a changed file",
                   "let the file's name and that pattern end in .conf",
-                  about));
+                  about,
+                  false));
         }
       });
     }
     return all;
+  }
+
+  /// A condition in an instance is about that one. Anything else may be about any address that the
+  /// files name, and about any at all if they may put one together, or were not all read.
+  private List<String> about(Doubt doubt) {
+    if (doubt.staysInItsLine() && doubt.span().text().startsWith("@")) {
+      Optional<Node> instance = nodes().filter(doubt.within()::contains).findFirst();
+      if (instance.isPresent()) {
+        return addresses(instance.get());
+      }
+    }
+    if (syntax.doubts.stream().anyMatch(it -> it.span().text().contains("include"))
+        || syntax.texts.values().stream().anyMatch(text -> PIECE.matcher(text).find())) {
+      return List.of();
+    }
+    return Stream.concat(
+            syntax.root.below().map(it -> it.span), syntax.doubts.stream().map(Doubt::span))
+        .flatMap(span -> ADDRESS.matcher(span.text()).results())
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
+  }
+
+  /// What can't be proved where keepalived has version 1.
+  List<Unclear> unclearInVersionOne() {
+    return nodes()
+        .filter(it -> !addresses(it).isEmpty())
+        .flatMap(it ->
+            it.named(PEERS)
+                .map(peers ->
+                    new Unclear(
+                        peers.span.where(),
+                        "keepalived 1 does not tell which peers it has loaded",
+                        "let keepalived 2 or newer run",
+                        addresses(it),
+                        true)))
+        .toList();
   }
 
   /// The same, in which the instance of these addresses lists these peers and not those. Other

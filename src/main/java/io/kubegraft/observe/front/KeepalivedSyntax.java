@@ -1,6 +1,5 @@
 package io.kubegraft.observe.front;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -61,6 +60,18 @@ final class KeepalivedSyntax {
     }
   }
 
+  /// What is not understood.
+  ///
+  /// @param within the blocks that it is in, the innermost first
+  record Doubt(Span span, String why, String change, List<Node> within) {
+    /// Whether it is a condition or a definition that neither makes a block nor gives an address.
+    boolean staysInItsLine() {
+      return span.text().matches("[@$][^{}~\\\\]*")
+          && !span.text().matches(".*(include|vrrp_|virtual_ipaddress|unicast_peer).*")
+          && within.stream().noneMatch(it -> it.word(0).matches("virtual_ipaddress.*|group"));
+    }
+  }
+
   final Node root = new Node(new Span("", "", 0, 0));
 
   /// By path, in the order in which keepalived reads them.
@@ -69,7 +80,7 @@ final class KeepalivedSyntax {
   /// The files of each pattern that is included.
   final Map<String, List<String>> includes = new LinkedHashMap<>();
 
-  final List<Unclear> unclear = new ArrayList<>();
+  final List<Doubt> doubts = new ArrayList<>();
 
   private final Function<String, Map<String, String>> matching;
   private final Deque<Node> open = new ArrayDeque<>(List.of(root));
@@ -199,6 +210,6 @@ final class KeepalivedSyntax {
   }
 
   private void doubt(Span span, String why, String change) {
-    unclear.add(new Unclear(span.where(), why, change, List.of()));
+    doubts.add(new Doubt(span, why, change, List.copyOf(open)));
   }
 }

@@ -2,7 +2,9 @@ package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.DaemonSet;
 import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Addresses;
@@ -17,6 +19,7 @@ import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Identity;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -58,6 +61,9 @@ public final class ApiFronts {
 
   private final VrrpPeers peers;
 
+  /// The endpoint's addresses that a DaemonSet of kube-vip moves, if one does.
+  private final Optional<List<String>> ofDaemonSet;
+
   /// Control planes that were not looked at.
   private final List<String> unread;
 
@@ -94,6 +100,22 @@ public final class ApiFronts {
     fronts.putAll(seen);
     fronts.values().removeIf(share -> share.parts().isEmpty());
     this.peers = new VrrpPeers(spec, state, fronts);
+    this.ofDaemonSet = ofDaemonSet(state, names);
+  }
+
+  /// Only one that has a pod on a control plane that stays. kube-vip looks a name up itself.
+  private static Optional<List<String>> ofDaemonSet(ClusterState state, List<String> endpoint) {
+    List<String> spelled = endpoint.stream().map(Addresses::canonical).toList();
+    return state.daemonSets().stream()
+        .filter(set -> state.nodes().stream().filter(Node::controlPlane).anyMatch(set::wants))
+        .map(DaemonSet::kubeVip)
+        .filter(own -> own.stream().map(Addresses::canonical).anyMatch(spelled::contains))
+        .findFirst()
+        .map(own ->
+            own.stream()
+                .flatMap(it -> spelled.contains(it) ? endpoint.stream() : Stream.of(it))
+                .filter(Addresses::isAddress)
+                .toList());
   }
 
   /// As control planes were read that new ones join.
@@ -141,12 +163,18 @@ public final class ApiFronts {
 
   /// Whether the cluster's endpoint is theirs, so that nobody else has to be told of anything.
   public boolean haveEndpoint() {
+    return hostsMoveIt() || ofDaemonSet.isPresent();
+  }
+
+  /// By programs that a new control plane does not get by itself.
+  private boolean hostsMoveIt() {
     return fronts.values().stream().anyMatch(FrontShare::movesAddress);
   }
 
   /// Why these control planes may not join.
   public Optional<Refusal> againstJoining(List<Graft> newcomers) {
     return unclear()
+        .or(() -> model().flatMap(model -> UnclearFiles.refusal(model, share(model).unclear())))
         .or(this::unseen)
         .or(this::split)
         .or(() -> model().flatMap(model -> peers.withoutAddress(model, newcomers)));
@@ -155,7 +183,8 @@ public final class ApiFronts {
   /// Why no control plane may come or go: it is not known how the others would be told.
   public Optional<Refusal> unclear() {
     return seen.entrySet().stream()
-        .flatMap(each -> UnclearFiles.refusal(each.getKey(), each.getValue().unclear()).stream())
+        .flatMap(each ->
+            UnclearFiles.refusal(each.getKey(), each.getValue().unclearForAChange()).stream())
         .findFirst()
         .or(peers::tooMany);
   }
@@ -163,7 +192,7 @@ public final class ApiFronts {
   /// Why no control plane may join: one that was not looked at may have the address, and would not
   /// be told of the new one. Then two hosts would have it.
   private Optional<Refusal> unseen() {
-    return !haveEndpoint() || unread.isEmpty()
+    return !hostsMoveIt() || unread.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Refusal(
@@ -239,7 +268,7 @@ public final class ApiFronts {
   /// On which a new one's part is modelled: the first that can have the address, if any can.
   private Optional<String> model() {
     return fronts.keySet().stream()
-        .filter(host -> share(host).movesAddress() || !haveEndpoint())
+        .filter(host -> share(host).movesAddress() || !hostsMoveIt())
         .findFirst();
   }
 
@@ -297,7 +326,7 @@ public final class ApiFronts {
     for (Map.Entry<String, FrontShare> each : fronts.entrySet()) {
       String host = each.getKey();
       FrontShare front = each.getValue();
-      if (!front.unclear().isEmpty()) {
+      if (!front.unclearForAChange().isEmpty()) {
         continue;
       }
       if (front.leadsToServers()) {
@@ -333,7 +362,7 @@ public final class ApiFronts {
   public void leave(
       StepList steps, List<RemovedHost> leaving, Map<String, Step> emptied, boolean offline) {
     List<RemovedHost> leavers = leaving.stream().filter(RemovedHost::isAsked).toList();
-    if (fronts.isEmpty() || leavers.isEmpty()) {
+    if (leavers.isEmpty()) {
       return;
     }
     NavigableMap<String, String> servers = Proxies.named(spec, state, List.of());
@@ -345,7 +374,10 @@ public final class ApiFronts {
                 .in(Phase.DRAIN)
                 .add(
                     leaver.host(),
-                    new RemovalAction.LeaveAddress(parts(), endpoint(), addresses(), servers),
+                    leaveAddress(servers),
+                    ofDaemonSet.isPresent()
+                        ? new Disruption.Stops("the kubelet", leaver.host())
+                        : Disruption.none(),
                     "clients of the API must not come here when its API server stops",
                     StepList.ifAny(emptied, leaver.host())));
       }
@@ -365,6 +397,18 @@ public final class ApiFronts {
     if (!told.equals(before)) {
       leavers.forEach(leaver -> emptied.put(leaver.host(), told.getLast()));
     }
+  }
+
+  private RemovalAction leaveAddress(Map<String, String> servers) {
+    return new RemovalAction.LeaveAddress(
+        Stream.concat(parts().stream(), ofDaemonSet.map(_ -> ApiFront.KUBE_VIP_SET).stream())
+            .toList(),
+        endpoint(),
+        Stream.concat(addresses().stream(), ofDaemonSet.orElse(List.of()).stream())
+            .distinct()
+            .sorted()
+            .toList(),
+        servers);
   }
 
   /// Those of a host's addresses, in any network, that another one lists as a peer.

@@ -99,8 +99,19 @@ record FrontShare(ApiFront front, List<String> endpoint, String port, Map<String
             it.about().isEmpty()
                 ? !endpoint.isEmpty()
                 : it.about().stream()
-                    .anyMatch(about -> isServer(about) || addresses().contains(about)))
+                    .anyMatch(about ->
+                        isServer(about)
+                            || addresses().contains(about)
+                            || isEndpoint(List.of(about))))
         .toList();
+  }
+
+  /// The same for a host that only learns who comes or goes: a keepalived without a list of peers
+  /// is not touched for that. One that leaves is taken to have the same files.
+  List<Unclear> unclearForAChange() {
+    boolean untouched =
+        !instances().isEmpty() && instances().stream().allMatch(it -> it.peers().isEmpty());
+    return unclear().stream().filter(it -> !(untouched && it.mayStop())).toList();
   }
 
   private boolean isEndpoint(Collection<String> addresses) {

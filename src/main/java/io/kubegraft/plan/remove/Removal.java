@@ -363,15 +363,12 @@ public final class Removal {
   }
 
   /// Where the cluster's endpoint is an address that this host has now, and nobody else is seen
-  /// that could take it. Of a DaemonSet of kube-vip no host shows a sign.
+  /// that could take it.
   private Optional<Refusal> addressLost(RemovedHost leaver) {
-    boolean follows =
-        state.daemonSets().stream().anyMatch(set -> set.fullName().contains("kube-vip"));
     return Endpoint.balancer(state)
         .map(HostPort::host)
         .filter(address ->
             leaver.isControlPlane()
-                && !follows
                 && state
                     .facts(leaver.host())
                     .filter(facts -> facts.addresses().contains(address))
@@ -382,7 +379,7 @@ public final class Removal {
                 leaver.host()
                     + " has the API's address "
                     + address
-                    + ", and no other control plane has keepalived or kube-vip to take it over",
+                    + ", and no other control plane is seen to have keepalived or kube-vip for it",
                 Next.words(
                         "move "
                             + address

@@ -7,6 +7,7 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.cluster.ApiFront;
 import java.util.List;
 import java.util.Map;
 
@@ -80,6 +81,7 @@ public sealed interface RemovalAction extends Action {
     public String inWords() {
       return "stop "
           + String.join(" and ", parts)
+              .replace(ApiFront.KUBE_VIP_SET, "the kubelet and the pod of kube-vip's DaemonSet")
           + "; another control plane must take over "
           + (addresses.isEmpty() ? endpoint : String.join(", ", addresses));
     }

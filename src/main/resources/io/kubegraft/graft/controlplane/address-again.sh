@@ -7,4 +7,5 @@ for part in $parts; do
   done
   [ "$part" != keepalived ] || [ -e /etc/kubernetes/manifests/keepalived.yaml ] ||
     [ -e /etc/kubernetes/manifests/keepalived.yml ] || systemctl enable --now keepalived.service
+  [ "$part" != kube-vip-ds ] || systemctl enable --now kubelet.service
 done

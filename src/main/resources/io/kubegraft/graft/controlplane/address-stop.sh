@@ -1,6 +1,7 @@
 # shellcheck shell=sh
-# Stops $parts (keepalived, kube-vip) on this host, for good, and sees that the virtual addresses ($1…) are gone.
-. ../../observe/host/processes.sh
+# Stops $parts (keepalived, kube-vip, kube-vip-ds) on this host, for good, and sees that the virtual addresses ($1…) are
+# gone. For kube-vip-ds the kubelet must have been stopped.
+. ./kube-vip-pod.sh
 set -u
 : "${parts?}"
 keep=/etc/kubernetes/removed
@@ -22,11 +23,16 @@ done
 for p in $pids; do kill -TERM "$p" 2>/dev/null; done
 n=0
 while [ $n -lt $((100 * ${timeout_factor:?})) ]; do
-  here=
+  here='' pod=
+  case $parts in *kube-vip-ds*) pod=$(kube_vip_pod) ;; esac
+  # On TERM it gives its lease up, so that another one takes over at once.
+  for p in $pod; do
+    if [ $n -lt $((50 * timeout_factor)) ]; then kill -TERM "$p"; else kill -KILL "$p"; fi 2>/dev/null
+  done
   for a; do [ -z "$(ip -o addr show to "$a")" ] || here=$a; done
-  [ -n "$here" ] || exit 0
+  [ -n "$here$pod" ] || exit 0
   # Nobody is left who would take it away.
-  if [ $n -gt 10 ] && ! runs; then
+  if [ $n -gt 10 ] && [ -z "$pod" ] && ! runs; then
     ip -o addr show to "$here" | sed -n '1s/^[0-9]*: *\([^ ]*\) *[^ ]* *\([^ ]*\).*/\1 \2/p' | while read -r link address; do
       ip addr del "$address" dev "$link"
     done
@@ -34,5 +40,5 @@ while [ $n -lt $((100 * ${timeout_factor:?})) ]; do
   n=$((n + 1))
   sleep 0.2
 done
-echo "$here is still on this host" >&2
+echo "${here:-kube-vip} is still on this host" >&2
 exit 1

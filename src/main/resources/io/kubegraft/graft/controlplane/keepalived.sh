@@ -24,10 +24,9 @@ complaints() { itself -t -f "$place" | sed 's/^([^)]*Line [0-9]*) *//'; }
 # It keeps its virtual addresses.
 reload() { kill -HUP "$main"; }
 
-# What it has loaded, as it writes it down when it is sent USR1. Nothing if it writes that elsewhere, or nowhere; nor
-# from version 1, which leaves its peers out. The file has its password, so it does not stay.
+# What it has loaded, as it writes it down when it is sent USR1. Nothing if it writes that elsewhere, or nowhere.
+# The file has its password, so it does not stay.
 state() {
-  if itself -v | grep -q 'Keepalived v1\.'; then return 0; fi
   folder=$(tr '\0' '\n' <"/proc/$main/environ" | sed -n 's/^TMPDIR=//p')
   folder=/proc/$main/root${folder:-/tmp}
   rm -f "$folder/keepalived.data"

@@ -22,6 +22,7 @@ front() (
     [ -d /etc/$program ] || [ -d /etc/kubekey/$program ] || continue
     if [ "$(systemctl is-active $program.service 2>/dev/null)" = active ]; then
       package_of $program
+      if [ $program = keepalived ] && keepalived -v 2>&1 | grep -q '^Keepalived v1\.'; then echo 'frontold keepalived'; fi
     elif [ ! -e /etc/kubernetes/manifests/$program.yaml ] && [ ! -e /etc/kubernetes/manifests/$program.yml ]; then
       continue
     fi

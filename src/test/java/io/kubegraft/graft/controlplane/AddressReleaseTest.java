@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.VrrpNetwork;
 import io.kubegraft.graft.VrrpNetwork.Member;
@@ -14,12 +15,17 @@ import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real scripts; the address goes when the test says so.
 class AddressReleaseTest {
@@ -85,9 +91,23 @@ class AddressReleaseTest {
   }
 
   @Test
+  void aConditionInTheApisInstanceDoesNotKeepKeepalivedFromStopping() {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    host.file(KeepalivedConfig.PATH, AddressSharingTest.API.replace("priority", "@cp1 priority"));
+    try (TlsDoor doors = new TlsDoor(keys)) {
+      doors.pair("other", "IP:127.0.0.1");
+      host.port("10.0.0.100", 8443, doors.open("other"));
+
+      release().act((_, _, _) -> {});
+      release().verify((_, _, _) -> {});
+    }
+    assertThat(host.text("/run/systemctl")).contains("disable --now keepalived.service");
+  }
+
+  @Test
   void aKeepalivedForSomethingElseIsNotStopped() {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
-    host.file(KeepalivedConfig.PATH, AddressSharingTest.INGRESS);
+    host.file(KeepalivedConfig.PATH, "$UNUSED=1\n" + AddressSharingTest.INGRESS);
     host.move("/run/has", "/run/had");
     try (TlsDoor doors = new TlsDoor(keys)) {
       doors.pair("other", "IP:127.0.0.1");
@@ -127,6 +147,100 @@ class AddressReleaseTest {
       AddressSharingTest.gets(other, "10.0.0.100");
       assertThat(leaver.loaded()).isEqualTo("instance ingress\naddress 10.0.0.200\n");
       assertThat(leaver.has("10.0.0.200")).isTrue();
+    }
+  }
+
+  /// A real process in the place of kube-vip, and a kubelet that starts it whenever it has ended.
+  ///
+  /// @param onTerm what it does on TERM
+  private static Member withDaemonSet(VrrpNetwork network, String onTerm) {
+    Member host = network.host("cp1", "eth0 10.0.0.1/24");
+    host.files.file("/run/cgroup", "0::/kubepods/pod0000000a-7c1e-4b0a-9d55-0123456789ab/c1\n");
+    host.files.tool(
+        "container",
+        """
+        mount --bind /run/cgroup /proc/$$/cgroup || exit
+        exec bash -c 'exec -a /kube-vip sh -c "$0"' "$1; while :; do sleep 0.05; done"
+        """);
+    host.files.tool(
+        "kubelet",
+        """
+        while :; do container 'trap "%s" TERM; ip addr replace 10.0.0.100/32 dev eth0'; done
+        """
+            .formatted(onTerm));
+    host.files.tool(
+        "systemctl",
+        """
+        pid=$(cat /run/kubelet 2>/dev/null)
+        case $* in
+          show*kubelet.service) echo "MainPID=${pid:-0}" ;;
+          'is-active kubelet.service') [ -n "$pid" ] && echo active || echo inactive ;;
+          'disable --now kubelet.service') kill -KILL "$pid"; rm /run/kubelet ;;
+          'enable --now kubelet.service') kubelet </dev/null >/dev/null 2>&1 & echo $! >/run/kubelet ;;
+        esac
+        """);
+    host.sh("systemctl enable --now kubelet.service");
+    AddressSharingTest.gets(host, "10.0.0.100");
+    return host;
+  }
+
+  /// It takes its address away; it leaves it there (`preserveVipOnLeadershipLoss`); it hangs.
+  @ParameterizedTest
+  @ValueSource(strings = {"ip addr del 10.0.0.100/32 dev eth0; exit", "exit", ":"})
+  void kubeVipOfADaemonSetEndsForGoodAndOneInAPodsOwnNetworkGoesOn(String onTerm) {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    try (VrrpNetwork network = new VrrpNetwork(folder);
+        TlsDoor doors = new TlsDoor(keys)) {
+      Member leaver = withDaemonSet(network, onTerm);
+      String other =
+          leaver.sh(
+              """
+              unshare -n container ': >/run/other' </dev/null >/dev/null 2>&1 &
+              until [ -e /run/other ]; do sleep 0.05; done; echo $!
+              """);
+      doors.pair("other", "IP:127.0.0.1");
+      leaver.files.port("10.0.0.100", 8443, doors.open("other"));
+      AddressRelease release = release(leaver, ApiFront.KUBE_VIP_SET);
+      assertThat(release.check()).isFalse();
+
+      release.act((_, _, _) -> {});
+      release.verify((_, _, _) -> {});
+
+      assertThat(leaver.has("10.0.0.100")).isFalse();
+      assertThat(leaver.has("10.0.0.1")).isTrue();
+      assertThat(leaver.sh("pgrep -P 1 -f '^/kube-vip|/bin/kubelet$'")).isEqualTo(other);
+    }
+  }
+
+  @Test
+  void kubeVipOfADaemonSetIsEndedWhileAnotherHostHasTheAddress() {
+    assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
+    try (VrrpNetwork network = new VrrpNetwork(folder);
+        TlsDoor doors = new TlsDoor(keys)) {
+      Member leaver = withDaemonSet(network, "exit");
+      leaver.sh("ip addr del 10.0.0.100/32 dev eth0; systemctl disable --now kubelet.service");
+      doors.pair("other", "IP:127.0.0.1");
+      leaver.files.port("10.0.0.100", 8443, doors.open("other"));
+      AddressRelease release = release(leaver, ApiFront.KUBE_VIP_SET);
+      assertThat(release.check()).isFalse();
+
+      release.act((_, _, _) -> {});
+
+      assertThat(release.check()).isTrue();
+    }
+  }
+
+  @Test
+  void whenNobodyTakesTheAddressOverTheKubeletStartsKubeVipAgain() throws IOException {
+    try (VrrpNetwork network = new VrrpNetwork(folder);
+        ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Member leaver = withDaemonSet(network, "ip addr del 10.0.0.100/32 dev eth0; exit");
+      leaver.files.port("10.0.0.100", 8443, silent.getLocalPort());
+
+      assertThatThrownBy(() -> release(leaver, ApiFront.KUBE_VIP_SET).act((_, _, _) -> {}))
+          .hasMessageContaining("no other control plane answers at 10.0.0.100:8443");
+
+      AddressSharingTest.gets(leaver, "10.0.0.100");
     }
   }
 

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real keepalived, on two hosts with two networks.
 class AddressSharingTest {
@@ -166,9 +168,12 @@ class AddressSharingTest {
     assertThat(newcomer.files.text("/run/systemctl")).doesNotContain("restart");
   }
 
-  @Test
-  void whereTwoHostsHaveTheAddressTheNewOneGivesItUp() {
-    donorRuns(API.replace("priority 101", "priority 101\n  unicast_peer { 10.0.0.3 }"));
+  /// It takes the address only after three messages that it has missed.
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5", "5"})
+  void whereTwoHostsHaveTheAddressTheNewOneGivesItUp(String interval) {
+    donorRuns(
+        API.replace("advert_int 0.5", "advert_int " + interval + "\n  unicast_peer { 10.0.0.3 }"));
     newcomer.files.tool("iptables", "exit 1\n");
 
     assertThatThrownBy(() -> shared("keepalived"))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubegraft.cluster.ApiFront.Unclear;
 import io.kubegraft.graft.VrrpNetwork;
 import io.kubegraft.graft.VrrpNetwork.Member;
 import io.kubegraft.graft.step.StepException;
@@ -11,7 +12,9 @@ import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.step.ControlPlaneAction.KeepalivedPeers;
 import io.kubegraft.remote.FileMode;
+import io.kubegraft.remote.Script;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The real keepalived is the judge.
 class KeepalivedUpdateTest {
@@ -220,12 +225,57 @@ class KeepalivedUpdateTest {
   }
 
   @Test
-  void aFileThatIsNotUnderstoodAnyMoreIsNotTouched() {
-    String text = "$PEER=10.0.0.2\n" + PLAIN.replace("10.0.0.2", "$PEER");
-    running(text);
+  void aKeepalivedThatCannotWriteItsStateHasProvedNothing() {
+    running(PLAIN);
+    host.sh("mkdir /run/keepalived.data");
 
-    assertThatThrownBy(() -> update(List.of("10.0.0.4"), List.of("10.0.0.2")))
-        .hasMessageContaining("cp1: /etc/keepalived/keepalived.conf:1 is not understood");
-    assertThat(host.files.text(KeepalivedConfig.PATH)).isEqualTo(text);
+    assertThat(new RunningKeepalived(host).lack(API, List.of(), List.of(), false).orElseThrow())
+        .contains("it is not known what it has loaded");
+  }
+
+  @Test
+  void peersOfVersionOneAreRefusedInThePlan() {
+    running(PLAIN);
+    assertThat(unclearInThePlan()).isEmpty();
+
+    host.files.tool("keepalived", "echo 'Keepalived v1.3.5 (03/19,2017)' >&2\n");
+
+    assertThat(unclearInThePlan())
+        .extracting(Unclear::change)
+        .containsExactly("let keepalived 2 or newer run");
+  }
+
+  private List<Unclear> unclearInThePlan() {
+    String lines = host.must(Script.of("look", "observe/host/front.sh"), Duration.ofSeconds(60));
+    return FrontProbe.read(host, lines.lines().toList()).unclear();
+  }
+
+  /// The instance is in conf.d/api.conf.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          $F=conf.d/api.conf;include $F    | write the lines out | include conf.d/api.conf
+          @^other include conf.d/api.conf  | write the lines out | include conf.d/api.conf
+          include conf.d/*                 | end in .conf        | include conf.d/*.conf
+          include conf.d/api.conf;}        | delete it           | include conf.d/api.conf
+          """)
+  void aFileThatIsNotUnderstoodIsNotTouchedUntilTheAdviceIsFollowed(
+      String text, String advice, String followed) {
+    host.files.file("/etc/keepalived/conf.d/api.conf", PLAIN);
+    running(text.replace(';', '\n') + "\n");
+    String before = host.loaded();
+
+    assertThat(unclearInThePlan().getFirst().change()).contains(advice);
+    assertThatThrownBy(() -> update(List.of("10.0.0.4"), List.of()))
+        .isInstanceOf(StepException.class);
+    assertThat(host.files.text("/etc/keepalived/conf.d/api.conf")).isEqualTo(PLAIN);
+
+    host.files.file(KeepalivedConfig.PATH, followed + "\n");
+
+    assertThat(unclearInThePlan()).isEmpty();
+    update(List.of("10.0.0.4"), List.of());
+    assertThat(host.loaded()).isEqualTo(before + "peer 10.0.0.4\n");
   }
 }

@@ -263,4 +263,23 @@ class HaproxyConfigTest {
   private static String any(Random random, String... ways) {
     return ways[random.nextInt(ways.length)];
   }
+
+  @Test
+  void anotherHostListensAndConnectsFromItsOwnAddress() {
+    String text =
+        """
+        global
+          stats socket ipv4@%1$s:9999
+        listen api
+          bind %1$s:8443
+          source %1$s
+          server a 10.0.0.1:6443
+        """;
+
+    assertThat(
+            new HaproxyConfig(Map.of(HaproxyConfig.PATH, text.formatted("10.0.0.1")), Set.of())
+                .ofAnother(line -> line.replace("10.0.0.1", "10.0.0.4"))
+                .texts())
+        .containsValue(text.formatted("10.0.0.4"));
+  }
 }

@@ -85,4 +85,38 @@ class KeepalivedConfigTest {
         .asString()
         .contains(why);
   }
+
+  /// `API` and `WEB` stand for the address of an instance, and its end.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          vrrp_instance w {;@a priority 9;WEB                                | nothing
+          $P=9;vrrp_instance w {;priority $P;WEB;# was 10.0.0.100            | nothing
+          ~SEQ(i, 1, 3) track_file f${i} {;vrrp_instance w {;WEB             | nothing
+          vrrp_instance w {;@a priority 9;WEB;vrrp_instance a {;API          | nothing
+          vrrp_instance a {;@a priority 9;API                                | may stop
+          $V=10.0.0.100;vrrp_instance a {;virtual_ipaddress {;$V;};}         | may stop
+          global_defs { state_dump_file /run/x };vrrp_instance a {;API       | may stop
+          vrrp_instance a {;@a unicast_peer;API                              | all
+          @a vrrp_instance w {;WEB;vrrp_instance a {;API                     | all
+          vrrp_instance w {;virtual_ipaddress {;@a 10.0.0.100;};WEB          | all
+          ~SEQ(i, 99, 101) 10.0.0.${i};vrrp_instance w {;WEB                 | all
+          @a include api.conf;vrrp_instance w {;WEB                          | all
+          """)
+  void aDoubtIsAboutTheApiOnlyWhereItMayReachItsAddress(String lines, String stopped) {
+    List<Unclear> unclear =
+        of(lines
+                .replace("API", "virtual_ipaddress { 10.0.0.100 };}")
+                .replace("WEB", "virtual_ipaddress { 10.0.0.200 };}")
+                .replace(';', '\n'))
+            .unclear(API);
+
+    assertThat(
+            unclear.isEmpty()
+                ? "nothing"
+                : unclear.stream().allMatch(Unclear::mayStop) ? "may stop" : "all")
+        .isEqualTo(stopped);
+  }
 }
