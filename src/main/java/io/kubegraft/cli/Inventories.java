@@ -4,11 +4,13 @@ import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryReader;
 import io.kubegraft.inventory.OwnAnsible;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.session.InputException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Reads inventories for every command in the same way, and picks hosts from them.
 final class Inventories {
@@ -31,7 +33,11 @@ final class Inventories {
     Set<String> names = new LinkedHashSet<>();
     for (String pattern : patterns) {
       String given = option.isEmpty() ? pattern : option + " " + pattern;
-      Next next = Next.here("ansible-inventory --graph -i " + inventory.sources().getFirst());
+      Next next =
+          Next.here(
+              inventory.sources().stream()
+                  .map(source -> " -i " + Shell.word(source))
+                  .collect(Collectors.joining("", "ansible-inventory --graph", "")));
       List<String> unmatched = inventory.unmatched(pattern);
       if (!unmatched.isEmpty() && !unmatched.equals(List.of(pattern))) {
         throw new InputException(

@@ -52,7 +52,7 @@ final class RunsOpenCommand implements Callable<Integer> {
       throw new RefusedException(
           Code.STATE_FOLDER,
           String.valueOf(e.getMessage()),
-          Next.here("df -h " + folder)
+          Next.here("df -h " + Shell.word(folder))
               .then(
                   Next.here("kubegraft runs show " + folder.getFileName()).as("the same as text")));
     }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -224,7 +225,10 @@ final class SshOptions implements HostLogins {
               access.user(),
               access.port(),
               access.become().wanted(),
-              access.jump().map(SshOptions::way)));
+              access.jump().map(SshOptions::way),
+              SshArguments.way(
+                  Stream.concat(access.firstArgs().stream(), access.commonArgs().stream()).toList(),
+                  access.jump().isPresent())));
     } catch (InputException | InventoryException _) {
       return Optional.empty();
     }

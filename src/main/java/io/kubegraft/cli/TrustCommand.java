@@ -3,6 +3,7 @@ package io.kubegraft.cli;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.PlainWords;
 import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.ShownKey;
@@ -159,7 +160,7 @@ final class TrustCommand implements Callable<Integer>, InventoryCommand {
     } catch (IOException e) {
       throw new InputException(
           "the public key " + file + " can't be read: " + PlainWords.of(e),
-          Next.here("ls -l " + file));
+          Next.here("ls -l " + Shell.word(file)));
     }
   }
 
@@ -177,7 +178,8 @@ final class TrustCommand implements Callable<Integer>, InventoryCommand {
       return files.filter(file -> isPublicKey(file.getFileName().toString())).sorted().findFirst();
     } catch (IOException e) {
       throw new InputException(
-          folder + " can't be listed: " + PlainWords.of(e), Next.here("ls -ld " + folder));
+          folder + " can't be listed: " + PlainWords.of(e),
+          Next.here("ls -ld " + Shell.word(folder)));
     }
   }
 }

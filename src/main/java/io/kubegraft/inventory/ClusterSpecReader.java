@@ -82,7 +82,7 @@ final class ClusterSpecReader {
       throw InventoryException.in(
           inventory.sources().getFirst(),
           "It has no hosts.",
-          "To write an inventory from a live cluster: kubegraft inventory HOST > new.ini");
+          "To write an inventory from a live cluster:\nkubegraft inventory HOST > new.ini");
     }
     if (hosts.stream().noneMatch(host -> host.is(Role.CONTROL_PLANE))) {
       throw InventoryException.in(

@@ -144,7 +144,8 @@ record Encoding(String name, boolean marked, String text, int broken) {
   String conversion(Path file) {
     // From UTF-8 to UTF-8 iconv keeps the mark.
     return name.equals(UTF8)
-        ? inPlace("iconv -f UTF-8 -t UTF-16LE " + word(file) + " | iconv -f UTF-16 -t UTF-8", file)
+        ? inPlace(
+            "iconv -f UTF-8 -t UTF-16LE " + Shell.word(file) + " | iconv -f UTF-16 -t UTF-8", file)
         : conversion(name, file);
   }
 
@@ -152,15 +153,11 @@ record Encoding(String name, boolean marked, String text, int broken) {
   ///
   /// @param from as `iconv -f` takes it
   static String conversion(String from, Path file) {
-    return inPlace("iconv -f " + from + " -t UTF-8 " + word(file), file);
+    return inPlace("iconv -f " + from + " -t UTF-8 " + Shell.word(file), file);
   }
 
   private static String inPlace(String command, Path file) {
     String converted = Shell.word(file + ".utf8");
-    return command + " > " + converted + " && mv " + converted + " " + word(file);
-  }
-
-  private static String word(Path file) {
-    return Shell.word(file.toString());
+    return command + " > " + converted + " && mv " + converted + " " + Shell.word(file);
   }
 }

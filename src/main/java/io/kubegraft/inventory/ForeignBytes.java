@@ -79,7 +79,7 @@ final class ForeignBytes {
                 origin,
                 page.decode(line),
                 "Is not UTF-8 here, but probably " + page.iconv(),
-                "Save the file as UTF-8: " + Encoding.conversion(page.iconv(), origin.file())))
+                "Save the file as UTF-8:\n" + Encoding.conversion(page.iconv(), origin.file())))
         .orElseGet(() ->
             InventoryException.at(
                 origin,

@@ -31,6 +31,12 @@ final class IniReader {
   /// Behind what can't be seen, another variable.
   private static final Pattern ASSIGNED = Pattern.compile("[^ -~]+[A-Za-z_]\\w*=.*");
 
+  /// A row of a spreadsheet: a section or nothing before empty cells, a host before a cell with a
+  /// variable, or all of a host's line in one quoted cell.
+  private static final Pattern CELLS =
+      Pattern.compile(
+          "(?:\"?\\[[^\\]\\s]+\\]\"?)?[,;]+|[^\\s=,;]+[,;]\"?\\w+=.*|\"[^\\s\"]+\\s+\\w+=.*\"[,;]*");
+
   private enum Kind {
     HOSTS,
     CHILDREN,
@@ -70,7 +76,18 @@ final class IniReader {
   }
 
   static void read(Path file, String text, TopologyBuilder into, Consumer<String> warnings) {
-    new IniReader(file, text, into, warnings).read();
+    IniReader reader = new IniReader(file, text, into, warnings);
+    try {
+      reader.read();
+    } catch (InventoryException e) {
+      throw e.line() == reader.here.line() && CELLS.matcher(reader.line).matches()
+          ? reader.wrong(
+              "A spreadsheet has saved this file: it has put commas or semicolons between the"
+                  + " cells, or quotes around a line. Ansible reads it wrongly, too",
+              "In a text editor, put blanks between the cells of each line, and take away the quotes"
+                  + " that were added.")
+          : e;
+    }
   }
 
   private void read() {

@@ -109,7 +109,12 @@ public final class InventoryException extends RuntimeException {
 
   /// All of it.
   public Problem told() {
-    return new Problem(Code.INVENTORY, String.valueOf(getMessage()), Next.words(mend));
+    String[] parts = mend.split("\n", 2);
+    Next words = Next.words(parts[0]);
+    return new Problem(
+        Code.INVENTORY,
+        String.valueOf(getMessage()),
+        parts.length == 1 ? words : words.then(Next.here(parts[1])));
   }
 
   /// What is wrong.
@@ -117,7 +122,7 @@ public final class InventoryException extends RuntimeException {
     return problem;
   }
 
-  /// What to do about it.
+  /// What to do about it: words, and on a second line a command, if there is one.
   public String mend() {
     return mend;
   }

@@ -50,6 +50,8 @@ public final class LiveRoles {
         host ->
             said(inventory, host).equals(CONTROL_PLANE)
                 || names(inventory, host).map(RoleWords::among).anyMatch(CONTROL_PLANE::equals);
+    Predicate<String> server =
+        host -> names(inventory, host).anyMatch(name -> name.matches("(?i).*server.*"));
     Predicate<String> ofKubernetes =
         host -> names(inventory, host).anyMatch(RoleWords::namesKubernetes);
     Predicate<String> plainly =
@@ -61,14 +63,20 @@ public final class LiveRoles {
     boolean sure = hosts.stream().anyMatch(called.and(plainly.or(ofKubernetes)));
     List<String> likely =
         hosts.stream()
-            .filter(sure ? called : called.or(ofKubernetes.and(worker.negate())))
+            .filter(sure ? called : called.or(ofKubernetes.or(server).and(worker.negate())))
             .toList();
     return likely.isEmpty() ? inventory.hosts() : likely;
   }
 
   /// The operator's own machine, which is often in a group `control`.
   private static boolean isDesk(Inventory inventory, String host) {
-    return host.equals("localhost")
+    boolean calledSo =
+        host.equals("localhost")
+            || names(inventory, host)
+                .filter(name -> RoleWords.among(name).equals(CONTROL_PLANE))
+                .allMatch(RoleWords::mayBeOfAnsible);
+    return calledSo
+        && said(inventory, host).isEmpty()
         && InventoryException.unlessThrown(() -> LoginVariable.CONNECTION.of(inventory, host))
             .equals(Optional.of("local"));
   }

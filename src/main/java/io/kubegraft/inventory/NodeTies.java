@@ -65,8 +65,9 @@ public final class NodeTies {
   /// another name is a new one, even at a node's address; only its own word shows that it isn't.
   public static Inventory withNodeNames(Inventory inventory, List<LiveNode> nodes, Asking asking) {
     NodeTies ties = new NodeTies(inventory, nodes);
-    ties.tie(host -> ties.node(ties.nodeName(host)));
-    ties.ask(asking, host -> !inventory.roles(host).isEmpty());
+    Predicate<String> hasRole = host -> !inventory.roles(host).isEmpty();
+    ties.tie(host -> hasRole.test(host) ? ties.node(ties.nodeName(host)) : List.of());
+    ties.ask(asking, hasRole);
     return inventory.with(Map.of(), names(inventory, ties.tied, LiveNode::name));
   }
 

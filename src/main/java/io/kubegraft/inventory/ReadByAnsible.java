@@ -157,7 +157,8 @@ final class ReadByAnsible {
     for (Path source : sources) {
       conversion(source)
           .ifPresent(command -> {
-            throw why.after("Ansible could, but it can't read " + source, "Convert it: " + command);
+            throw why.after(
+                "Ansible could, but it can't read " + source, "Convert it:\n" + command);
           });
     }
   }

@@ -27,7 +27,7 @@ final class RoleWords {
   /// The role of a name that says nothing else: `masters` or `k8s_nodes`, but not `db_master`.
   static Optional<Role> plainly(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
-    if (!ONLY_THESE.matcher(lower).matches()) {
+    if (!ONLY_THESE.matcher(lower).matches() || namesBoth(lower)) {
       return Optional.empty();
     }
     return among(name).or(() -> Optional.of(Role.WORKER).filter(_ -> lower.contains("node")));
@@ -36,10 +36,23 @@ final class RoleWords {
   /// The role that a name has among other words: `prod_masters`, and `db_master`, too.
   static Optional<Role> among(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
+    if (namesBoth(lower)) {
+      return Optional.empty();
+    }
     if (OF_CONTROL_PLANES.matcher(lower).find()) {
       return Optional.of(Role.CONTROL_PLANE);
     }
     return Optional.of(Role.WORKER).filter(_ -> OF_WORKERS.matcher(lower).find());
+  }
+
+  /// As `masters_workers` does.
+  private static boolean namesBoth(String lower) {
+    return OF_CONTROL_PLANES.matcher(lower).find() && OF_WORKERS.matcher(lower).find();
+  }
+
+  /// What Ansible's own machine is called, too.
+  static boolean mayBeOfAnsible(String name) {
+    return name.matches("(?i)(ansible[-_]?)?control(ler)?s?([-_]?(node|host|machine)s?)?");
   }
 
   static boolean namesKubernetes(String name) {

@@ -1,5 +1,6 @@
 package io.kubegraft.inventory;
 
+import io.kubegraft.problem.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,7 +202,7 @@ final class SourceReader {
       throw InventoryException.in(
           directory,
           "The directory can't be listed: " + e.getMessage(),
-          "Allow it: chmod u+rx " + directory);
+          "Allow it:\nchmod u+rx " + Shell.word(directory));
     }
   }
 
@@ -311,8 +312,8 @@ final class SourceReader {
             new Origin(file, i + 1),
             line,
             "This is " + (json ? "JSON" : "YAML") + "; its name makes Ansible read it as INI",
-            "Rename it, and name the new file with -i: mv %s %s"
-                .formatted(file, file.resolveSibling(yaml)));
+            "Rename it, and name the new file with -i:\nmv -i %s %s"
+                .formatted(Shell.word(file), Shell.word(file.resolveSibling(yaml))));
       }
       return;
     }

@@ -1,5 +1,6 @@
 package io.kubegraft.inventory;
 
+import io.kubegraft.problem.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -32,10 +33,10 @@ final class SourceText {
       throw missing(file);
     } catch (AccessDeniedException e) {
       throw InventoryException.in(
-          file, "Can't be read: permission denied", "Allow it: chmod u+r " + file);
+          file, "Can't be read: permission denied", "Allow it:\nchmod u+r " + Shell.word(file));
     } catch (IOException e) {
       throw InventoryException.in(
-          file, "Can't be read: " + e.getMessage(), "Check the file: ls -l " + file);
+          file, "Can't be read: " + e.getMessage(), "Check the file:\nls -l " + Shell.word(file));
     }
     Encoding encoding = Encoding.of(bytes).orElseThrow(() -> binary(file, bytes));
     if (encoding.broken() > 0) {
@@ -61,15 +62,13 @@ final class SourceText {
   private static InventoryException binary(Path file, byte[] bytes) {
     if (new String(bytes, StandardCharsets.ISO_8859_1).startsWith(GIT_CRYPT)) {
       return InventoryException.in(
-          file, "Is encrypted with git-crypt", "Unlock the repository: git-crypt unlock");
+          file, "Is encrypted with git-crypt", "Unlock the repository:\ngit-crypt unlock");
     }
     return InventoryException.in(
             file,
             "Is a binary file, not an inventory",
-            "Name a text file: INI or YAML. To use an inventory script: ansible-inventory"
-                + " --list -i "
-                + file
-                + " -y > hosts.yml")
+            "Name a text file: INI or YAML. To use an inventory script:\n"
+                + YamlInventory.conversion(file))
         .onlyForAnsible();
   }
 
@@ -80,15 +79,15 @@ final class SourceText {
           "Is encrypted with ansible-vault and saved as "
               + encoding.saved()
               + ", which Ansible can't read",
-          "Convert it: " + encoding.conversion(file));
+          "Convert it:\n" + encoding.conversion(file));
     }
     return InventoryException.at(
             new Origin(file, 1),
             "Is encrypted with ansible-vault, so kubegraft can't read it",
             VaultAdvice.ASK
-                + " Or show it with: ansible-vault view "
-                + file
-                + ", and use a copy of the inventory without this file.")
+                + " Or show it, and use a copy of the inventory without this file:\n"
+                + "ansible-vault view "
+                + Shell.word(file))
         .onlyForAnsible();
   }
 

@@ -1,5 +1,6 @@
 package io.kubegraft.inventory;
 
+import io.kubegraft.problem.Shell;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,7 +51,7 @@ final class Typography {
               origin.line(),
               bytes,
               meant.replace("'", "\\x27").replace("/", "\\/").replace("&", "\\&"),
-              origin.file());
+              Shell.word(origin.file()));
     }
 
     /// What to do about it at a place.
@@ -61,7 +62,7 @@ final class Typography {
             case " " -> "Type a plain blank there";
             default -> "Type a plain " + meant + " there";
           };
-      return plain + (origin.line() == 0 ? "." : ": " + command(origin));
+      return plain + (origin.line() == 0 ? "." : ":\n" + command(origin));
     }
   }
 

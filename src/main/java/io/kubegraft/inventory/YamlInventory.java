@@ -1,5 +1,7 @@
 package io.kubegraft.inventory;
 
+import io.kubegraft.problem.Shell;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +46,21 @@ final class YamlInventory {
       throw InventoryException.at(
           at(meta.line()),
           "Is the output of an inventory script; Ansible can't read it from a file either",
-          asPlain(Path.of("SCRIPT")) + " (-y is needed)");
+          asPlain(Path.of("SCRIPT")) + "   # -y is needed");
     }
   }
 
   static String asPlain(Path source) {
-    return "Convert it with Ansible, and use the new file: ansible-inventory --list -i "
-        + source
-        + " -y > hosts.yml";
+    return "Convert it with Ansible, and use the new file:\n" + conversion(source);
+  }
+
+  /// Into a file that is not there yet: the source itself is often called hosts.yml.
+  static String conversion(Path source) {
+    String name = "hosts.yml";
+    for (int n = 2; Files.exists(Path.of(name)); n++) {
+      name = "hosts-" + n + ".yml";
+    }
+    return "ansible-inventory --list -i " + Shell.word(source) + " -y > " + name;
   }
 
   private void group(Tree.Entry entry) {

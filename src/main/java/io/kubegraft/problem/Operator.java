@@ -1,5 +1,6 @@
 package io.kubegraft.problem;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -36,13 +37,15 @@ public record Operator(
   /// @param user to log in as, where the inventory says
   /// @param sudo whether that user becomes root by sudo
   /// @param jump the jump host, as `ssh -J` takes it
+  /// @param way words of the inventory's ssh arguments without which the host is not reached
   public record Login(
       Optional<String> address,
       Optional<String> key,
       Optional<String> user,
       Optional<Integer> port,
       boolean sudo,
-      Optional<String> jump) {
+      Optional<String> jump,
+      List<String> way) {
     public static final Login PLAIN =
         new Login(
             Optional.empty(),
@@ -50,11 +53,17 @@ public record Operator(
             Optional.empty(),
             Optional.empty(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            List.of());
+
+    public Login {
+      way = List.copyOf(way);
+    }
 
     /// Everything of it that goes before the host.
     private String options() {
-      return jump.map(way -> "-J " + Shell.word(way) + " ").orElse("")
+      return way.stream().map(word -> Shell.word(word) + " ").collect(Collectors.joining())
+          + jump.map(host -> "-J " + Shell.word(host) + " ").orElse("")
           + key.map(file -> "-i " + Shell.word(file) + " ").orElse("")
           + port.map(number -> "-p " + number + " ").orElse("");
     }

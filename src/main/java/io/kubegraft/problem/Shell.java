@@ -1,5 +1,6 @@
 package io.kubegraft.problem;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,10 @@ public final class Shell {
   /// The same, without quotes where a shell needs none.
   public static String word(String text) {
     return text.matches("[\\w@%+=:,./~-]+") ? text : quote(text);
+  }
+
+  public static String word(Path path) {
+    return word(path.toString());
   }
 
   public static String words(List<String> texts) {

@@ -67,16 +67,16 @@ final class Become {
       why = "sudo needs a terminal there (requiretty)";
       next =
           Next.words(
-              "as root on the host: echo 'Defaults:"
+              "as root on the host: `echo 'Defaults:"
                   + user
                   + " !requiretty' > /etc/sudoers.d/kubegraft && chmod 440"
-                  + " /etc/sudoers.d/kubegraft");
+                  + " /etc/sudoers.d/kubegraft`");
     } else if (lower.contains("not in the sudoers")
         || lower.contains("not allowed to")
         || lower.contains("may not run sudo")) {
       why = "sudo does not allow " + user + " to become root";
       next =
-          Next.words("as root on the host: usermod -aG sudo " + user + " (wheel on Red Hat)")
+          Next.words("as root on the host: `usermod -aG sudo " + user + "` (wheel on Red Hat)")
               .then(Next.words("or log in as another user, with -u"));
     } else if (isWrongPassword(said)) {
       return wrongPassword(target);

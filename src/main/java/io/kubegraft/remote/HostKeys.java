@@ -139,9 +139,9 @@ final class HostKeys implements ServerKeyVerifier {
                     + target.check().certified()
                 : ""),
         Next.words(
-                "compare it with the key on the host's console: ssh-keygen -lf /etc/ssh/ssh_host_"
+                "compare it with the key on the host's console: `ssh-keygen -lf /etc/ssh/ssh_host_"
                     + shortType(key)
-                    + "_key.pub")
+                    + "_key.pub`")
             .then(Next.kubegraft("trust " + target.trusted()).as("if it is the same")));
   }
 

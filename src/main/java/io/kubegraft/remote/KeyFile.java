@@ -1,5 +1,6 @@
 package io.kubegraft.remote;
 
+import io.kubegraft.problem.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -95,8 +96,8 @@ final class KeyFile {
     try (InputStream in = Files.newInputStream(path)) {
       if (openToOthers()) {
         tried.add(
-            "key file %s is not used, because others may read it (protect it with: chmod 600 %s)"
-                .formatted(path, path));
+            "key file %s is not used, because others may read it (protect it with: `chmod 600 %s`)"
+                .formatted(path, Shell.word(path)));
         return Optional.empty();
       }
       var pairs =
@@ -112,7 +113,7 @@ final class KeyFile {
   }
 
   private String why(boolean locked, Exception e) {
-    String add = " (add it with: ssh-add " + path + ")";
+    String add = " (add it with: `ssh-add " + Shell.word(path) + "`)";
     if (half.filter(key -> key.type().startsWith("sk-")).isPresent()) {
       return " needs its security key, and is not in the agent" + add;
     }

@@ -75,13 +75,13 @@ record Target(
       // ssh-copy-id knows no -J.
       words.addAll(
           program.equals("ssh")
-              ? List.of("-J", through.login())
-              : List.of("-o", "ProxyJump=" + through.login()));
+              ? List.of("-J", Shell.word(through.login()))
+              : List.of("-o", Shell.word("ProxyJump=" + through.login())));
     }
     if (port != KnownName.DEFAULT_PORT) {
       words.addAll(List.of("-p", Integer.toString(port)));
     }
-    words.add(user + "@" + host);
+    words.add(Shell.word(user + "@" + host));
     if (!command.isEmpty()) {
       words.add(Shell.quote(command));
     }

@@ -46,7 +46,7 @@ final class UserCertificateCheck {
 
   static Next renewed() {
     return Next.words(
-        "get a new certificate for this user from your CA; ssh-keygen -Lf CERTIFICATE shows dates"
+        "get a new certificate for this user from your CA; `ssh-keygen -Lf CERTIFICATE` shows dates"
             + " and users");
   }
 }

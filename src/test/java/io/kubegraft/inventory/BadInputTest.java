@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +45,7 @@ final class BadInputTest {
     assertThat(refusal.mend()).contains(mend);
     String place = line == 0 ? file.toString() : file + ":" + line;
     assertThat(refusal).hasMessageStartingWith(place + ": " + refusal.problem());
-    assertThat(refusal.told().next()).isEqualTo(Next.words(refusal.mend()));
+    assertThat(refusal.told().next().inWords(Operator.unknown())).isEqualTo(refusal.mend());
   }
 
   private void assertRefused(String name, String text, int line, String problem, String mend)
@@ -276,10 +276,8 @@ final class BadInputTest {
   void whatCameAlongFromAChatATableOrAWebPage() throws IOException {
     String group = "[kube_control_plane]\n";
     assertRefused("a.ini", "```ini\n" + group + "n1\n```\n", 1, "Bad host name ```ini", "");
-    assertRefused(
-        "b.ini", group + "\"n1 ip=192.0.2.1\"\n", 2, "Bad host name n1 ip=", "Ranges are");
-    assertRefused(
-        "c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "Bad host name n1;ip=", "Ranges are");
+    assertRefused("b.ini", group + "\"n1 ip=192.0.2.1\"\n", 2, "A spreadsheet has saved", "quotes");
+    assertRefused("c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "A spreadsheet has saved", "blanks");
     assertRefused(
         "d.ini", group + "n1 ansible_host=http://192.0.2.1/\n", 2, "is no address", "alone");
     assertRefused("e.yml", "```yaml\nall:\n```\n", 1, "came along from a chat", "Delete it");
@@ -333,7 +331,7 @@ final class BadInputTest {
         file,
         3,
         "This is YAML; its name makes Ansible read it as INI",
-        "mv " + file + " " + directory.resolve("h.yml"));
+        "mv -i " + file + " " + directory.resolve("h.yml"));
     assertRefused("hosts.cfg", "all:   # everything\n  hosts:\n", 1, "This is YAML", "hosts.yml");
     assertRefused("h.ini", "kube_node: {hosts: {n1: }}\n", 1, "This is YAML", "h.yml");
     assertRefused("h.ini", "{\"all\": {}}\n", 1, "This is JSON", "h.json");

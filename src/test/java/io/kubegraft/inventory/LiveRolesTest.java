@@ -117,6 +117,25 @@ class LiveRolesTest {
         .contains("a");
     assertThat(LiveRoles.likely(inventory("[k8s]\na\n[db_master]\nd\n[mail]\nm\n")))
         .containsExactly("a", "d");
+    assertThat(LiveRoles.likely(inventory("[servers]\na\n[agents]\nb\n[db_master]\nd\n")))
+        .containsExactly("a", "d");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[control]\n127.0.0.1", "[ansible_controller]\ndesk", "controller"})
+  void theOperatorsOwnMachineDoesNotHideTheCluster(String desk) throws IOException {
+    assertThat(LiveRoles.likely(inventory(desk + " ansible_connection=local\n[pool]\na\n")))
+        .contains("a");
+  }
+
+  @Test
+  void aHostWithoutARoleTakesNoNodeFromOneWithKubespraysGroups() throws IOException {
+    answers.put("node-a.example.org", "node-a");
+    Inventory inventory =
+        inventory("[kube_control_plane]\nnode-a.example.org\n[kube_node]\n[ntp]\nnode-a");
+
+    assertThat(ClusterSpec.of(NodeTies.withNodeNames(inventory, nodes, this::ask)).nodeNames())
+        .containsEntry("node-a.example.org", "node-a");
   }
 
   @Test
@@ -151,6 +170,7 @@ class LiveRolesTest {
         "[haproxy]\nnode-a\nx\n[workers]\nnode-b",
         "node-a\n[rack2]\nnode-b\nx",
         "[k8s]\nnode-a\nx",
+        "[masters_workers]\nnode-a\nx",
         "[workers]\nnode-a\nx",
         "[masters]\nnode-a\n[workers]\nx\n[k8s:children]\nmasters\nworkers"
       })

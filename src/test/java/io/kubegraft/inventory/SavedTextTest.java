@@ -241,4 +241,17 @@ final class SavedTextTest {
 
     assertThatThrownBy(() -> read(source).vars("m1")).hasMessageContaining("git-crypt");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[all],,\r\nm1,ip=192.0.2.11,\r\n",
+        "[all];;\r\nm1;ip=192.0.2.11;\r\n",
+        "[all]\t\r\n\"m1 ansible_host=192.0.2.11 ip=192.0.2.11\"\t\r\n"
+      })
+  void whatASpreadsheetHasSavedIsRefusedWithThatCause(String text) throws IOException {
+    Path file = save("hosts.ini", text, "UTF-8");
+
+    assertThatThrownBy(() -> read(file)).hasMessageContaining("A spreadsheet has saved");
+  }
 }

@@ -11,7 +11,11 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.text.Look;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// One of several members of etcd, or one of several API servers, is down.
@@ -36,6 +40,11 @@ final class DownMemberTest {
             assertThat(text)
                 .contains("etcd3 at https://10.200.70.33:2380", "no answer", "has its quorum")
                 .contains("kubegraft remove etcd3 --offline"));
+    Operator operator = new Operator(Map.of(), Optional.empty(), "-i hosts.ini", Optional.empty());
+    assertThat(
+            PlanText.renderWithFiles(plan, new Look(30, false, true, operator), Optional.empty()))
+        .contains(
+            "Next: kubegraft remove etcd3 --offline -i hosts.ini   # if its machine is gone\n");
   }
 
   @Test

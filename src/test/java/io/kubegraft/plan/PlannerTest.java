@@ -351,11 +351,10 @@ final class PlannerTest {
         .filteredOn(text -> text.contains("worker"))
         .containsExactly(
             "1000 nodes (worker100, worker1000, worker1001 and 997 more) are NotReady: Kubelet"
-                + " stopped posting node status; they are not changed (all names: kubegraft"
-                + " status -o"
-                + " json)",
+                + " stopped posting node status; they are not changed (all names: `kubegraft"
+                + " status -o json`)",
             "1000 nodes (worker100, worker1000, worker1001 and 997 more) are in the cluster and not"
-                + " in the inventory; they are kept (all names: kubegraft status -o json)");
+                + " in the inventory; they are kept (all names: `kubegraft status -o json`)");
   }
 
   @Test

@@ -30,7 +30,8 @@ class NextTest {
                   Optional.of("operator"),
                   Optional.of(2222),
                   true,
-                  Optional.empty())),
+                  Optional.empty(),
+                  List.of())),
           Optional.of("k8s-node1"),
           "-i hosts.ini",
           Optional.empty());
@@ -63,7 +64,8 @@ class NextTest {
                     Optional.empty(),
                     Optional.empty(),
                     false,
-                    Optional.of("jump@192.0.2.1:2022"))),
+                    Optional.of("jump@192.0.2.1:2022"),
+                    List.of())),
             Optional.empty(),
             "",
             Optional.empty());

@@ -113,7 +113,7 @@ final class EtcdAnswers {
     for (EtcdMember member : members) {
       if (member.peerUrls().stream().anyMatch(url -> url.endsWith(ODD))) {
         return new Health.Unhealthy(
-            "the peer URL of member %s has signs that a shell would read; etcdctl member update"
+            "the peer URL of member %s has signs that a shell would read; `etcdctl member update`"
                     .formatted(member.id())
                 + " changes it");
       }

@@ -42,7 +42,7 @@ final class EtcdRefusal {
     if (status == HttpURLConnection.HTTP_NOT_FOUND && asked.contains("/v3/")) {
       return " answers 404: its JSON gateway is off, and kubegraft needs it. Remove"
           + " ETCD_ENABLE_GRPC_GATEWAY=false from /etc/etcd.env on its host, then:"
-          + " systemctl restart etcd   # one member at a time";
+          + " `systemctl restart etcd`, one member at a time";
     }
     if (status == HttpURLConnection.HTTP_UNSUPPORTED_TYPE) {
       return " answers 415: this port accepts only gRPC, the JSON gateway has"
@@ -55,8 +55,8 @@ final class EtcdRefusal {
           + status
           + ": authentication is switched on in this etcd (`etcdctl auth enable`), and then its"
           + " JSON gateway, which kubegraft needs, accepts no client certificates. Kubernetes does"
-          + " not need it: API servers have client certificates. To switch it off: etcdctl --user"
-          + " root auth disable   # then every client with a certificate of etcd's CA may do"
+          + " not need it: API servers have client certificates. To switch it off: `etcdctl --user"
+          + " root auth disable`; then every client with a certificate of etcd's CA may do"
           + " everything";
     }
     return " answers " + status + " " + body;

@@ -7,7 +7,6 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.problem.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -38,9 +37,9 @@ public final class EtcdNotes {
                   new Note(
                       sick.what()
                           + ". etcd has its quorum, so workers can be added; control planes and"
-                          + " etcd members in service are not changed until this is fixed: "
-                          + String.join(
-                              "; ", sick.next().inWords(Operator.unknown()).lines().toList()))));
+                          + " etcd members in service are not changed until this is fixed",
+                      List.of(),
+                      sick.next())));
     }
     return notes;
   }

@@ -114,7 +114,7 @@ final class Notes {
               + state
               + "; they are "
               + done
-              + (names.size() > Many.ALL_UP_TO ? " (all names: kubegraft status -o json)" : ""));
+              + (names.size() > Many.ALL_UP_TO ? " (all names: `kubegraft status -o json`)" : ""));
     }
   }
 
@@ -163,10 +163,11 @@ final class Notes {
             "control plane "
                 + host.nodeName()
                 + " runs workloads, and kube_node does not list it: this is not changed; to"
-                + " change it: kubectl taint node "
+                + " change it: `kubectl taint node "
                 + host.nodeName()
                 + " "
-                + String.join(" ", ControlPlaneTaints.of(host, host, state)));
+                + String.join(" ", ControlPlaneTaints.of(host, host, state))
+                + "`");
       }
     }
   }

@@ -52,7 +52,7 @@ public final class HoldingBudgets {
                             .map(pod ->
                                 pod.getKey() + " (" + String.join(" and ", pod.getValue()) + ")")
                             .toList())
-                    + ". First delete all but one of them (kubectl -n NAMESPACE delete"
-                    + " poddisruptionbudget NAME), or change their selectors"));
+                    + ". First delete all but one of them (`kubectl -n NAMESPACE delete"
+                    + " poddisruptionbudget NAME`), or change their selectors"));
   }
 }

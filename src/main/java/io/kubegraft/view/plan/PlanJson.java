@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdShape;
-import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
@@ -89,7 +88,7 @@ public final class PlanJson {
                 .put("code", left.code().id())
                 .put("what", left.what())
                 .put("next", left.next().inWords(operator)));
-    node.set("notes", Json.array(plan.notes().stream().map(Note::text).toList()));
+    node.set("notes", Json.array(plan.notes().stream().map(note -> note.text(operator)).toList()));
     node.set("opens", Json.array(Names.sorted(plan.opens())));
     return node;
   }

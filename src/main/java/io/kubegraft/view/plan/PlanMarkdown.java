@@ -54,10 +54,10 @@ public final class PlanMarkdown {
       line("");
       for (Note note : plan.notes()) {
         line("- Note: " + escaped(note.sentence()));
-        if (!note.lines().isEmpty()) {
+        if (!note.below(operator).isEmpty()) {
           // Indented code: nothing in it is markup.
           line("");
-          note.lines().forEach(code -> line("      " + Columns.clean(code)));
+          note.below(operator).forEach(code -> line("      " + Columns.clean(code)));
         }
       }
     }

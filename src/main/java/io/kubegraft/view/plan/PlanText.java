@@ -69,6 +69,7 @@ public final class PlanText {
       for (Note note : plan.notes()) {
         page.paragraph("Note: ", look.dim("Note: "), note.sentence());
         note.lines().forEach(line -> page.line("        " + Columns.clean(line)));
+        page.next("      ", note.next());
       }
     }
     return page.text();

@@ -2,6 +2,7 @@ package io.kubegraft.view.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Text measured in a terminal's columns. A Chinese letter takes two, a combining accent none.
@@ -24,6 +25,8 @@ public final class Columns {
     0x1F0CF, 0x1F18E, 0x1F18E, 0x1F191, 0x1F19A, 0x1F200, 0x1F320, 0x1F32D, 0x1F64F, 0x1F680,
     0x1F6FF, 0x1F7E0, 0x1F7EB, 0x1F900, 0x1FAFF, 0x20000, 0x3FFFD
   };
+
+  private static final Pattern WORD = Pattern.compile("\\(?`[^` ][^`]*`(?!\\w)[^ ]*|[^ ]+");
 
   private Columns() {}
 
@@ -112,13 +115,13 @@ public final class Columns {
     return " ".repeat(Math.max(0, columns - width(text))) + text;
   }
 
-  /// Breaks between words. A word that is longer than a line stays whole, so that paths and
-  /// commands can be copied.
+  /// Breaks between words, but not within backticks. What is longer than a line stays whole, so
+  /// that paths and commands can be copied.
   public static List<String> wrap(String text, int columns) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     int used = 0;
-    for (String word : clean(text).split(" +")) {
+    for (String word : WORD.matcher(clean(text)).results().map(MatchResult::group).toList()) {
       int width = width(word);
       if (used > 0 && used + 1 + width > columns) {
         lines.add(line.toString());

@@ -83,7 +83,8 @@ class InventoryTextTest {
             Optional.of("ubuntu"),
             Optional.of(2222),
             true,
-            Optional.of("me@jump.example"));
+            Optional.of("me@jump.example"),
+            List.of());
 
     assertThat(InventoryText.of(cluster.state(), login))
         .contains(

@@ -159,4 +159,10 @@ class TextTest {
   void anExpectationIsNeverMuchLongerThanItsTime(int seconds, String words) {
     assertThat(Times.rough(Duration.ofSeconds(seconds))).isEqualTo(words);
   }
+
+  @Test
+  void whatStandsInBackticksIsNeverBroken() {
+    assertThat(Columns.wrap("add it (`ssh-add 'my  key'`), then `a b` and `odd one's", 10))
+        .containsExactly("add it", "(`ssh-add 'my  key'`),", "then `a b`", "and `odd", "one's");
+  }
 }
