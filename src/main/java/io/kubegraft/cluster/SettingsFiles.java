@@ -20,7 +20,9 @@ public record SettingsFiles(
 
   /// @param flags the text of kubeadm-flags.env
   /// @param hasInstanceConfig whether instance-config.yaml lies beside it
-  public record OfKubeadm(Optional<String> flags, boolean hasInstanceConfig) {}
+  /// @param socket of the runtime, if the kubelet's config.yaml names one
+  public record OfKubeadm(
+      Optional<String> flags, boolean hasInstanceConfig, Optional<String> socket) {}
 
   /// @param config the path of its configuration, if it has one
   /// @param texts of that file and all that it imports, by path, without passwords

@@ -48,7 +48,7 @@ class UpgradeLossesTest {
     return new SettingsFiles(
         Map.of(),
         kubelet,
-        new SettingsFiles.OfKubeadm(Optional.of(flags), false),
+        new SettingsFiles.OfKubeadm(Optional.of(flags), false, Optional.empty()),
         new SettingsFiles.OfContainerd(Optional.empty(), Map.of(), List.of(deprecated), List.of()));
   }
 

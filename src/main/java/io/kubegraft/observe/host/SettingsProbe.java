@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /// Reads the files of a node that newer programs must understand: all for a plan, some for a step.
@@ -37,7 +38,8 @@ public final class SettingsProbe {
   }
 
   public static SettingsFiles.OfKubeadm kubeadm(Host host) {
-    return read(host, "kubeadm_settings").kubeadm();
+    return read(host, "kubelet_settings /var/lib/kubelet/config.yaml ''; kubeadm_settings")
+        .kubeadm();
   }
 
   private static SettingsFiles read(Host host, String calls) {
@@ -49,12 +51,14 @@ public final class SettingsProbe {
   private static SettingsFiles parse(String output) {
     Map<String, String> kubelet = files(output, "kubelet-file");
     SequencedMap<String, String> containerd = files(output, "containerd-file");
+    Map<String, String> values = KubeletConfig.of(kubelet.getOrDefault("config.yaml", "")).values();
     return new SettingsFiles(
         kubelet,
-        KubeletConfig.of(kubelet.getOrDefault("config.yaml", "")).values(),
+        values,
         new SettingsFiles.OfKubeadm(
             files(output, "kubeadm-flags").values().stream().findFirst(),
-            output.lines().anyMatch("instance-config"::equals)),
+            output.lines().anyMatch("instance-config"::equals),
+            Optional.ofNullable(values.get("containerRuntimeEndpoint"))),
         new SettingsFiles.OfContainerd(
             containerd.keySet().stream().findFirst(),
             containerd,

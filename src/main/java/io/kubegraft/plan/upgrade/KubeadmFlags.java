@@ -52,7 +52,12 @@ public final class KubeadmFlags {
         (moves && text.contains("--container-runtime-endpoint"))
             || (drops && text.contains("--pod-infra-container-image"));
     if (!fails && (!writes || UNDERSTOOD.matcher(text).matches())) {
-      return Optional.empty();
+      return files
+          .socket()
+          .filter(_ -> moves && !text.contains("--container-runtime-endpoint"))
+          .filter(
+              socket -> !socket.isEmpty() && !socket.endsWith("/run/containerd/containerd.sock"))
+          .map(socket -> lostSocket(host, socket, kubeadm));
     }
     return Optional.of(
         new Refusal(
@@ -65,6 +70,18 @@ public final class KubeadmFlags {
                         ? "fail at " + PATH + ", after it has changed the static pods"
                         : "write " + PATH + " anew, and lose or garble a part of it"),
             mend(host, text, moves).thenApply()));
+  }
+
+  /// Without the flag kubeadm writes an empty socket to instance-config.yaml, which wins.
+  private static Refusal lostSocket(String host, String socket, Minor kubeadm) {
+    String line = "containerRuntimeEndpoint: " + socket;
+    return new Refusal(
+        Code.UPGRADE_REFUSED,
+        "%s: kubeadm %s would take the runtime's socket %s out of the kubelet's config.yaml"
+            .formatted(host, kubeadm, socket),
+        Next.on(host, "echo " + Shell.quote(line) + " >/var/lib/kubelet/instance-config.yaml")
+            .as("kubeadm keeps the socket that stands there")
+            .thenApply());
   }
 
   private static Next mend(String host, String text, boolean needsFlag) {

@@ -40,7 +40,7 @@ class LossSurveyTest {
     return new SettingsFiles(
         Map.of("config.yaml", text),
         Map.of(),
-        new SettingsFiles.OfKubeadm(Optional.empty(), true),
+        new SettingsFiles.OfKubeadm(Optional.empty(), true, Optional.empty()),
         new SettingsFiles.OfContainerd(
             Optional.of("/c.toml"), Map.of("/c.toml", text), List.of(), List.of()));
   }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.SettingsFiles;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Hint;
 import io.kubegraft.release.Minor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +73,25 @@ class KubeadmFlagsTest {
     assertThat(advice(35, text("ARGS=\"PAUSE --node-labels='a=b'\""))).startsWith("cat ");
   }
 
+  @Test
+  void aSocketThatOnlyTheKubeletsConfigurationNamesIsKeptByTheAdvice(@TempDir Path root) {
+    RootedHost host = new RootedHost("cp-1", root);
+    Supplier<Optional<Refusal>> refusal =
+        () -> KubeadmFlags.refusal("cp-1", SettingsProbe.kubeadm(host), new Minor(1, 34));
+    String config = "kind: KubeletConfiguration\ncontainerRuntimeEndpoint: unix://";
+    host.file(PATH, text("ARGS=\"PAUSE\""));
+    host.file("/var/lib/kubelet/config.yaml", config + "/var/run/containerd/containerd.sock\n");
+    assertThat(refusal.get()).isEmpty();
+
+    host.file("/var/lib/kubelet/config.yaml", config + "/data/c.sock\n");
+    Hint advice = refusal.get().orElseThrow().next().hints().getFirst();
+    host.must(((Hint.OnHost) advice).command(), Duration.ofMinutes(1));
+
+    assertThat(refusal.get()).isEmpty();
+    assertThat(host.text("/var/lib/kubelet/instance-config.yaml"))
+        .isEqualTo("containerRuntimeEndpoint: unix:///data/c.sock\n");
+  }
+
   private static String advice(int minor, String text) {
     return ((Hint.OnHost) refusal(minor, false, text).orElseThrow().next().hints().getFirst())
         .command();
@@ -79,7 +100,7 @@ class KubeadmFlagsTest {
   private static Optional<Refusal> refusal(int minor, boolean instanceConfig, String text) {
     return KubeadmFlags.refusal(
         "cp-1",
-        new SettingsFiles.OfKubeadm(Optional.of(text), instanceConfig),
+        new SettingsFiles.OfKubeadm(Optional.of(text), instanceConfig, Optional.empty()),
         new Minor(1, minor));
   }
 
