@@ -3,19 +3,23 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of kubeadm that its people have changed by hand. The upgrade can be stopped before it
 /// begins, loses none of their changes, and kubeadm can go on afterwards.
-@Story(minutes = 12, covers = "Losses|KeptKubeletConfig|KubeadmPermission|SecondManifests")
+@Story(minutes = 9, covers = "Losses|KeptKubeletConfig|KubeadmPermission|SecondManifests")
 class HandEditedUpgradeIT extends UpgradeWithEtcd {
   private static final String CONFIG = "/var/lib/kubelet/config.yaml";
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
   private static final String ANONYMOUS = "kubeadm:bootstrap-signer-clusterinfo";
   private static final String APPROVAL = "kubeadm:node-autoapprove-bootstrap";
+  private static final String TAKE_SHARED =
+      "kubeadm upgrade node phase kubelet-config && systemctl restart kubelet";
 
   @Test
   void nothingIsLostAndTheNextKubeadmFindsNoFault(Lab lab, @TempDir Path next) {
@@ -30,22 +34,23 @@ class HandEditedUpgradeIT extends UpgradeWithEtcd {
     lab.must(Lab.CONTROL_PLANE, "cp %1$s %1$s.bak".formatted(MANIFESTS + "kube-scheduler.yaml"));
 
     try (Served _ = mirror(lab)) {
-      LocalProgram.Ended refused = kubegraft.run(upgrade(inventory));
-      assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
-      lab.in(Map.of(), List.of("sh", "-c", refused.advice("mv "))).await().mustBeOk();
+      follow(lab, kubegraft.run(upgrade(inventory)), "mv ");
+      lab.must(Lab.CONTROL_PLANE, "sed -i '1i # ours' /var/lib/kubelet/kubeadm-flags.env");
+      follow(lab, kubegraft.run(upgrade(inventory)), "echo ");
+      aSidecarIsRefusedUntilItIsAPatch(lab, () -> kubegraft.run(upgrade(inventory)));
 
       String before = state(lab);
       LocalProgram.Ended stopped = kubegraft.run(upgrade(inventory, "--check", "/bin/false"));
       assertThat(stopped.exit()).as("%s", stopped).isEqualTo(6);
-      assertThat(stopped.oneLine()).contains("maxPods", ANONYMOUS, APPROVAL);
+      assertThat(stopped.oneLine()).contains("maxPods", ANONYMOUS, APPROVAL, TAKE_SHARED);
       assertThat(state(lab)).isEqualTo(before);
 
       kubegraft.run(upgrade(inventory)).mustBeOk();
     }
 
     assertThat(lab.version()).startsWith("v1.35.");
-    assertThat(lab.kubectl("get", "node", Lab.CONTROL_PLANE, "-ojsonpath={.status.capacity.pods}"))
-        .isEqualTo("77");
+    assertThat(maxPods(lab)).isEqualTo("77");
+    assertThat(schedulersContainers(lab)).contains("ours=true");
     assertThat(lab.kubectl("get", "clusterrolebindings", "-oname")).doesNotContain(APPROVAL);
     assertThat(
             lab.must(
@@ -57,6 +62,53 @@ class HandEditedUpgradeIT extends UpgradeWithEtcd {
     lab.programs("kubernetes-1.36", next);
     lab.install(next.resolve("kubeadm"), Lab.CONTROL_PLANE, "/root/kubeadm");
     assertThat(new KubeadmPlan(lab, "/root/kubeadm").said()).contains("upgrade apply v1.36.");
+
+    lab.must(Lab.CONTROL_PLANE, TAKE_SHARED);
+    Lab.until("the ConfigMap's maxPods", Duration.ofMinutes(2), () -> maxPods(lab).equals("110"));
+  }
+
+  private static void aSidecarIsRefusedUntilItIsAPatch(Lab lab, Supplier<LocalProgram.Ended> run) {
+    String pause =
+        lab.must(Lab.CONTROL_PLANE, "ctr -n k8s.io images ls -q | grep /pause: | tail -1");
+    String sidecar = "{name: ours, image: %s}".formatted(pause.strip());
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "sed -i 's|^  hostNetwork:|  - %s\\n&|' %skube-scheduler.yaml"
+            .formatted(sidecar, MANIFESTS));
+    Lab.until(
+        "the sidecar",
+        Duration.ofMinutes(2),
+        () -> schedulersContainers(lab).equals("kube-scheduler=true ours=true"));
+
+    LocalProgram.Ended refused = run.get();
+
+    String patch = "/etc/kubernetes/patches/kube-scheduler+strategic.yaml";
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    assertThat(refused.oneLine()).contains(patch);
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "mkdir -p /etc/kubernetes/patches; echo 'spec: {containers: [%s]}' >%s"
+            .formatted(sidecar, patch));
+  }
+
+  /// Each with whether it is ready.
+  private static String schedulersContainers(Lab lab) {
+    return lab.kubectl(
+            "get",
+            "pods",
+            "-A",
+            "-lcomponent=kube-scheduler",
+            "-ojsonpath={range .items[*].status.containerStatuses[*]}{.name}={.ready} {end}")
+        .strip();
+  }
+
+  private static void follow(Lab lab, LocalProgram.Ended refused, String advice) {
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    lab.in(Map.of(), List.of("sh", "-c", refused.advice(advice))).await().mustBeOk();
+  }
+
+  private static String maxPods(Lab lab) {
+    return lab.kubectl("get", "node", Lab.CONTROL_PLANE, "-ojsonpath={.status.capacity.pods}");
   }
 
   /// The processes and files of the hosts, and what the cluster is told to run.
