@@ -47,6 +47,10 @@ final class HandEdits {
           "resources",
           "volumeMounts");
 
+  /// kubeadm's labels and annotations, and the one that our own restart of a pod may leave.
+  private static final String OF_TOOLS =
+      "component|tier|kubeadm\\.kubernetes\\.io/.*|kubegraft\\.io/restart";
+
   private HandEdits() {}
 
   private static Map<String, Integer> slow(int failures) {
@@ -88,7 +92,7 @@ final class HandEdits {
     for (String kind : List.of("labels", "annotations")) {
       map(map(pod.get("metadata")).get(kind)).keySet().stream()
           .map(String::valueOf)
-          .filter(key -> !key.matches("component|tier|kubeadm\\.kubernetes\\.io/.*"))
+          .filter(key -> !key.matches(OF_TOOLS))
           .forEach(key -> edits.add(kind + " " + key));
     }
     return edits;

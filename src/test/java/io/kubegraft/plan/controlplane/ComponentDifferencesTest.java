@@ -275,6 +275,18 @@ class ComponentDifferencesTest {
   }
 
   @Test
+  void theMarkThatARestartLeavesInAManifestIsNoEditByHand() {
+    RecordedControlPlane control =
+        new RecordedControlPlane("2.31")
+            .edited(
+                "kube-apiserver",
+                "  annotations:\n",
+                "  annotations:\n    kubegraft.io/restart: \"1\"\n");
+
+    assertThat(changedByUpgrade(control)).isEmpty();
+  }
+
+  @Test
   void aContainerThatNoPatchAddsStopsAnUpgradeAndIsNotTakenForTheComponent() {
     RecordedControlPlane control =
         new RecordedControlPlane("2.31")
