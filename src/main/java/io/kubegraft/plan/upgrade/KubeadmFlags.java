@@ -25,9 +25,7 @@ public final class KubeadmFlags {
   /// From this one on it does not read the file.
   private static final Minor LEAVES_IT = new Minor(1, 37);
 
-  /// The kubelet's default. kubeadm 1.34 takes no file without a flag.
-  private static final String SOCKET =
-      "--container-runtime-endpoint=unix:///run/containerd/containerd.sock";
+  private static final String DEFAULT_SOCKET = "unix:///run/containerd/containerd.sock";
 
   private static final Pattern UNDERSTOOD =
       Pattern.compile(BEGINNING + "\"?( *--[\\w.-]+(=| +(?=[^-\\s\"]))[^\\s\"'\\\\]*+)*+ *\"?");
@@ -69,7 +67,7 @@ public final class KubeadmFlags {
                     fails
                         ? "fail at " + PATH + ", after it has changed the static pods"
                         : "write " + PATH + " anew, and lose or garble a part of it"),
-            mend(host, text, moves).thenApply()));
+            mend(host, text, moves ? socketFlag(files) : "").thenApply()));
   }
 
   /// Without the flag kubeadm writes an empty socket to instance-config.yaml, which wins.
@@ -84,9 +82,15 @@ public final class KubeadmFlags {
             .thenApply());
   }
 
-  private static Next mend(String host, String text, boolean needsFlag) {
+  /// kubeadm 1.34 takes no file without a flag. This one says what the kubelet uses already.
+  private static String socketFlag(SettingsFiles.OfKubeadm files) {
+    return "--container-runtime-endpoint="
+        + files.socket().filter(socket -> !socket.isEmpty()).orElse(DEFAULT_SOCKET);
+  }
+
+  private static Next mend(String host, String text, String ifNoFlag) {
     return asKubeadmWrites(text)
-        .map(flags -> flags.isEmpty() && needsFlag ? SOCKET : flags)
+        .map(flags -> flags.isEmpty() ? ifNoFlag : flags)
         .map(flags ->
             Next.on(host, "echo " + Shell.quote(BEGINNING + '"' + flags + '"') + " >" + PATH)
                 .as("gives the kubelet the same settings, in the form that kubeadm reads"))

@@ -92,6 +92,27 @@ class KubeadmFlagsTest {
         .isEqualTo("containerRuntimeEndpoint: unix:///data/c.sock\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "unix:///data/c.sock, unix:///data/c.sock",
+    "'', unix:///run/containerd/containerd.sock"
+  })
+  void theFlagThatIsAdvisedForAnEmptyFileNamesTheSocketInUse(
+      String configured, String used, @TempDir Path root) {
+    RootedHost host = new RootedHost("cp-1", root);
+    host.file(PATH, text("ARGS=\"\""));
+    host.file(
+        "/var/lib/kubelet/config.yaml",
+        "kind: KubeletConfiguration\ncontainerRuntimeEndpoint: \"" + configured + "\"\n");
+    Refusal refusal =
+        KubeadmFlags.refusal("cp-1", SettingsProbe.kubeadm(host), new Minor(1, 34)).orElseThrow();
+
+    host.must(((Hint.OnHost) refusal.next().hints().getFirst()).command(), Duration.ofMinutes(1));
+
+    assertThat(host.text(PATH).replace(root.toString(), ""))
+        .isEqualTo(text("ARGS=\"--container-runtime-endpoint=" + used + "\"\n"));
+  }
+
   private static String advice(int minor, String text) {
     return ((Hint.OnHost) refusal(minor, false, text).orElseThrow().next().hints().getFirst())
         .command();
