@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.step.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,6 +127,19 @@ class DocsTest {
         .results()
         .map(found -> found.group(1))
         .toList();
+  }
+
+  @Test
+  void theExampleOfABalancersHookIsReadAsItIsMeant() throws IOException {
+    String example =
+        Stream.of(Files.readString(Path.of("docs/other-clusters.md")).split("```"))
+            .filter(part -> part.contains("kubegraft_balancer_hook="))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(Specs.of("[kube_control_plane]\ncp1\n[kube_node]\nw1\n" + example).wishes())
+        .hasEntrySatisfying(
+            "kubegraft_balancer_hook", it -> assertThat(it.value()).isEqualTo("/opt/lb/pool.sh"));
   }
 
   @Test

@@ -81,6 +81,42 @@ class UpgradeLossesTest {
   }
 
   @Test
+  void aHostWithImagesOfSchemaOneKeepsTheContainerdThatCanPullThem() {
+    SettingsFiles old =
+        new SettingsFiles(
+            Map.of(),
+            Map.of(),
+            files(Map.of(), FLAGS).kubeadm(),
+            new SettingsFiles.OfContainerd(
+                Optional.empty(), Map.of(), List.of(), List.of("old.example/a:1")));
+    world.losses = new Losses(Map.of("w-1", old), Map.of(), Map.of(), Map.of(), List.of());
+
+    Plan plan = world.plan("1.36");
+
+    assertThat(plan.steps())
+        .extracting(Step::id)
+        .contains("new-containerd/w-2")
+        .doesNotContain("new-containerd/w-1");
+    assertThat(plan.notes().toString()).contains("images of schema 1: old.example/a:1");
+  }
+
+  @Test
+  void aBindingThatKubeadmMustWriteToConvertItsConfigurationIsNamedAsComingBack() {
+    world.cluster.configApiVersion = "kubeadm.k8s.io/v1beta3";
+    world.losses =
+        new Losses(
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            List.of(new KubeadmPermission("Role a", true, KubeadmPermission.OF_KUBEADM_CONFIG)));
+
+    assertThat(world.plan("1.36").notes().toString())
+        .contains("change them again after the upgrade: Role a (deleted)")
+        .doesNotContain("stay as they are, though");
+  }
+
+  @Test
   void warningsOwnKubeletSettingsAndDeletedBindingsAreNamed() {
     world.losses =
         new Losses(

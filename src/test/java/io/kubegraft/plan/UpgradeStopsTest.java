@@ -6,7 +6,10 @@ import static io.kubegraft.plan.UpgradeWorld.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.Resources;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -132,6 +135,34 @@ class UpgradeStopsTest {
     assertThat(plan.leftOut()).hasSize(3);
     assertThat(plan.refusals().getFirst().next().inWords(Operator.unknown()))
         .contains("--limit 'all,!w-1,!w-2,!w-3'");
+  }
+
+  @Test
+  void aPodWithAnEmptyDirKeepsControlPlanesBackUntilItsDataMayGo() {
+    world.pods.add(
+        new PodInfo(
+            "default",
+            "web",
+            "web",
+            "w-1",
+            Optional.of(new PodInfo.Owner("ReplicaSet", "web-1")),
+            false,
+            false,
+            List.of(),
+            List.of("cache"),
+            new Resources(10, 1, 1),
+            Set.of(),
+            Map.of(),
+            Set.of()));
+
+    Plan plan = world.plan("1.36");
+
+    assertRefused(plan, "the kubelet on w-1 could not follow");
+    assertThat(plan.leftOut().getFirst().next().inWords(Operator.unknown()))
+        .contains("--delete-emptydir-data");
+
+    world.eviction = new Eviction(false, true, 300);
+    assertThat(world.plan("1.36").refusals()).isEmpty();
   }
 
   @Test

@@ -194,14 +194,24 @@ class AddressSharingTest {
   }
 
   @Test
-  void aKeepalivedThatTheNewHostRunsForSomethingElseIsNotReplaced() {
-    donor.files.file(KeepalivedConfig.PATH, API);
-    newcomer.files.file(KeepalivedConfig.PATH, INGRESS.replace("eth0", "ens3"));
+  void aKeepalivedThatTheNewHostRunsForSomethingElseIsNotReplacedUntilThatIsTakenOut() {
+    String own = INGRESS.replace("eth0", "ens3");
+    donorRuns(API);
+    newcomer.files.file(KeepalivedConfig.PATH, own);
     newcomer.startKeepalived();
 
     assertThatThrownBy(() -> shared("keepalived"))
         .hasMessageContaining("an instance for another address than 10.0.0.100");
-    assertThat(newcomer.files.text(KeepalivedConfig.PATH)).contains("10.0.0.200");
+    assertThat(newcomer.files.text(KeepalivedConfig.PATH)).isEqualTo(own);
+
+    newcomer.files.file(KeepalivedConfig.PATH, "");
+    shared("keepalived");
+    newcomer.files.file(KeepalivedConfig.PATH, newcomer.files.text(KeepalivedConfig.PATH) + own);
+    newcomer.sh("kill -HUP $(cat /run/main)");
+
+    gets(newcomer, "10.0.0.200");
+    assertThat(newcomer.loaded()).contains("instance api");
+    assertThat(newcomer.has(ADDRESS)).isFalse();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.graft.HostThatTells;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.call.TlsDoor;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -351,6 +353,24 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThat(host.text(ApiServerManifest.PATH)).isEqualTo(manifests.getLast());
     assertThat(endedEarly).isFalse();
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
+  }
+
+  @Test
+  void aPodWhoseManifestKubeadmWritesIsNotPutOffEither() {
+    String next = with(host.text(ApiServerManifest.PATH), TWO);
+    host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
+    Runnable kubeadm =
+        () -> {
+          host.file("/etc/kubernetes/next.yaml", next);
+          host.move("/etc/kubernetes/next.yaml", ApiServerManifest.PATH);
+          Awaitility.await("the new server").atMost(limit).until(() -> host.has("/proc/4243"));
+        };
+
+    new StaticPod(host, StaticPod.API_SERVER).whileChangedBy(kubeadm, 6443, limit);
+
+    assertThat(putOff).containsExactly(false);
+    assertThat(manifests).isSubsetOf(next, marked(next));
+    assertThat(endedEarly).isFalse();
   }
 
   @Test

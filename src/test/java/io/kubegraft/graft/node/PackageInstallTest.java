@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The script in a real shell; the package manager is the test's.
 class PackageInstallTest {
@@ -82,6 +84,28 @@ class PackageInstallTest {
     tool("apt-get", "[ $1 = install ] || { echo 'E: no Release file'; exit 100; }");
 
     assertThat(install.act((_, _, _) -> {})).isEqualTo("containerd");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          dnf    | case $* in *'--setopt=*.skip_if_unavailable=1'*) ;; *) exit 1 ;; esac
+          yum    | case $* in *'--setopt=*.skip_if_unavailable=1'*) ;; *) exit 1 ;; esac
+          zypper | exit 106
+          """)
+  void aDeadRepositoryStopsNoOtherPackageManager(String manager, String script) throws IOException {
+    tool(manager, script);
+    String alone = "PATH=%s:$PATH\ncommand() { [ \"$2\" = %s ]; }\n".formatted(folder, manager);
+
+    assertThat(
+            new PackageInstall(
+                    new LocalHost("sh").editing(text -> alone + text),
+                    CONTAINERD,
+                    ProxyVariables.NONE)
+                .act((_, _, _) -> {}))
+        .isEqualTo("containerd");
   }
 
   @Test
