@@ -22,7 +22,7 @@ import org.awaitility.Awaitility;
 public final class VrrpNetwork implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /// All that is asked of systemd, for keepalived alone.
+  /// All that is asked of systemd, for keepalived alone. /run/unit-f may name another file for it.
   private static final String SYSTEMCTL =
       """
       echo "$*" >>/run/systemctl
@@ -36,7 +36,8 @@ public final class VrrpNetwork implements AutoCloseable {
         disable*) stop ;;
         restart* | 'enable --now'*)
           stop
-          TMPDIR=/run/. /usr/sbin/keepalived -n -G -l -f /etc/keepalived/keepalived.conf \\
+          file=$(cat /run/unit-f 2>/dev/null || echo /etc/keepalived/keepalived.conf)
+          TMPDIR=/run/. /usr/sbin/keepalived -n -G -l -f "$file" \\
             -p /run/k.pid -r /run/v.pid -c /run/c.pid </dev/null >>/run/log 2>&1 &
           echo $! >/run/main ;;
       esac

@@ -13,7 +13,11 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.Reach;
+import io.kubegraft.graft.VrrpNetwork;
+import io.kubegraft.graft.controlplane.KeepalivedUpdate;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.observe.front.FrontProbe;
+import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
@@ -26,6 +30,9 @@ import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.problem.Operator;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +40,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -256,6 +265,51 @@ class ApiFrontsTest {
         assertThat(((ShareAddress) action(plan(), "share-address/k8s-node2")).addresses())
             .containsExactly(ADDRESS, "fd00::10");
       }
+    }
+  }
+
+  /// With the real keepalived. The second address is in another network.
+  @Test
+  void severalInstancesWithPeersBecomeOneByTheAdvice(@TempDir Path folder) {
+    String instance =
+        """
+        vrrp_instance %s {
+          version 3
+          advert_int 0.2
+          interface %s
+          virtual_router_id %d
+          unicast_peer { %s }
+          virtual_ipaddress { %s }
+        }
+        """;
+    String api = instance.formatted("api", "eth0", 51, "10.200.70.19", ADDRESS);
+    String inner = instance.formatted("inner", "eth1", 52, "192.168.5.9", "192.168.5.10");
+    String group = "vrrp_sync_group both {\n  group {\n    api\n    inner\n  }\n}\n";
+    try (VrrpNetwork network = new VrrpNetwork(folder)) {
+      var host = network.host("k8s-node1", "eth0 10.200.70.11/24", "eth1 192.168.5.1/24");
+      host.files.file(KeepalivedConfig.PATH, group + api + inner);
+      host.startKeepalived();
+      cluster.front("k8s-node1", FrontProbe.read(host, List.of("front keepalived")));
+      assertThat(plan().refusals().getFirst().next().inWords(Operator.unknown()))
+          .contains("vrrp_sync_group", "virtual_ipaddress_excluded", "ADDRESS dev INTERFACE");
+
+      host.files.file(
+          KeepalivedConfig.PATH,
+          group.replace("    inner\n", "")
+              + api.replace("\n}", "\n  virtual_ipaddress_excluded { 192.168.5.10 dev eth1 }\n}"));
+      cluster.front("k8s-node1", FrontProbe.read(host, List.of("front keepalived")));
+      KeepalivedUpdate update =
+          new KeepalivedUpdate(host, (KeepalivedPeers) action(plan(), "keepalived/k8s-node1"));
+      update.act((_, _, _) -> {});
+      update.verify((_, _, _) -> {});
+
+      assertThat(host.loaded()).contains("peer 10.200.70.12").doesNotContain("inner");
+      Awaitility.await("each address is on its interface")
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() ->
+              assertThat(host.sh("ip -o addr"))
+                  .containsPattern("eth0 +inet " + ADDRESS)
+                  .containsPattern("eth1 +inet 192.168.5.10"));
     }
   }
 

@@ -88,12 +88,7 @@ public final class HaproxyConfig {
         .flatMap(line ->
             doubt(line).stream()
                 .map(why ->
-                    new Unclear(
-                        line.span().where(),
-                        why,
-                        "give each API server a plain line: server NAME ADDRESS:PORT OPTIONS",
-                        written(backend),
-                        false)))
+                    new Unclear(line.span().where(), why, change(line), written(backend), false)))
         .filter(unclear -> !unclear.about().isEmpty());
   }
 
@@ -107,6 +102,15 @@ public final class HaproxyConfig {
     }
     return Optional.of("the address is not HOST:PORT")
         .filter(_ -> !line.word(2).matches("[^$]+:[0-9]+"));
+  }
+
+  private static String change(Line line) {
+    if (line.word(0).equals("use-server")) {
+      return "delete it";
+    }
+    return "give each API server a plain line (server NAME ADDRESS:PORT OPTIONS)"
+        + (line.conditional() ? ", outside of any .if" : "")
+        + (has(line, "track") ? ", with check in the place of track and its value" : "");
   }
 
   /// Whether its backends for the API lead to just these.

@@ -165,7 +165,9 @@ public final class KeepalivedConfig {
             new Unclear(
                 main + ":1",
                 "keepalived is started with this file, which a new host's would not read",
-                "move it to " + PATH + ", and start keepalived without -f",
+                "move it to "
+                    + PATH
+                    + ", with the files that it includes by relative paths, and start keepalived without -f",
                 about,
                 false));
       }

@@ -103,8 +103,9 @@ final class VrrpPeers {
                         each.getKey(),
                         String.join(", ", each.getValue().stream().map(Vrrp::name).toList())),
                 Next.words(
-                        "on each control plane, keep the API's instance alone, and move the other"
-                            + " addresses into its virtual_ipaddress_excluded")
+                        "on each control plane, keep the API's instance alone, also in its"
+                            + " vrrp_sync_group, and move the other addresses into its"
+                            + " virtual_ipaddress_excluded, each as ADDRESS dev INTERFACE")
                     .thenPlan()));
   }
 

@@ -10,11 +10,15 @@ import io.kubegraft.observe.call.TlsDoor;
 import io.kubegraft.observe.front.HaproxyConfig;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
+import io.kubegraft.plan.step.ControlPlaneAction.ShareAddress;
+import io.kubegraft.plan.step.Identity;
+import io.kubegraft.problem.Operator;
 import io.kubegraft.remote.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -22,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A real haproxy before two real TLS servers.
 class HaproxyUpdateTest {
@@ -157,5 +163,102 @@ class HaproxyUpdateTest {
         .hasMessageContaining("The old file was put back");
     assertThat(host.text(HaproxyConfig.PATH)).isEqualTo(broken);
     assertThat(haproxy.isAlive()).isTrue();
+  }
+
+  /// OTHER is the address of the second server, and ~ ends a line.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          .if defined(PATH)~server b OTHER~.endif | outside of any .if | server b OTHER
+          server-template b 1 OTHER               | plain line         | server b1 OTHER
+          server b "${B-OTHER}"                   | plain line         | server b OTHER
+          server b OTHER track seen/b             | check in the place | server b OTHER check
+          use-server k8s-node1 if { src 10.0.0.9 } | delete it         | ''
+          """)
+  void aBackendThatIsNotUnderstoodIsNotTouchedUntilTheAdviceIsFollowed(
+      String lines, String advice, String followed) {
+    String plain = host.text(HaproxyConfig.PATH);
+    String text = plain + lines.replace('~', '\n').replace("OTHER", second) + "\n";
+    host.file("/etc/haproxy/conf.d/seen.cfg", "backend seen\n  server b " + second + " check\n");
+    host.file(HaproxyConfig.PATH, text);
+    host.must(
+        "/usr/sbin/haproxy -c -f /etc/haproxy/haproxy.cfg -f /etc/haproxy/conf.d",
+        Duration.ofSeconds(60));
+    HaproxyUpdate both = update(Map.of("k8s-node1", first, "k8s-node2", second));
+
+    assertThatThrownBy(() -> both.act((_, _, _) -> {}))
+        .isInstanceOfSatisfying(StepException.class, e -> assertThat(advice(e)).contains(advice));
+    assertThat(host.text(HaproxyConfig.PATH)).isEqualTo(text);
+
+    host.file(HaproxyConfig.PATH, plain + followed.replace("OTHER", second) + "\n");
+    both.act((_, _, _) -> {});
+
+    assertThat(both.check()).isTrue();
+  }
+
+  private static String advice(StepException failure) {
+    return failure.next().inWords(Operator.unknown());
+  }
+
+  /// The new host's unit is a script that starts the real haproxy with the options of a file.
+  @Test
+  void aNewHostWhoseHaproxyReadsFewerFilesIsSetUpOnceItHasTheDonorsOptions(@TempDir Path other) {
+    String[] halves = host.text(HaproxyConfig.PATH).split("(?=listen api)");
+    host.file(
+        HaproxyConfig.PATH,
+        halves[0] + "frontend idle\n  bind 127.0.0.1:" + FreePort.next() + "\n");
+    // The donor's own goes on at its old port, on the same loopback.
+    host.file(
+        "/etc/haproxy/conf.d/api.cfg",
+        halves[1].replaceFirst("bind .*", "bind 127.0.0.1:" + FreePort.next()));
+    RootedHost newcomer = new RootedHost("k8s-node2", other).withProcesses();
+    newcomer.tool(
+        "systemctl",
+        """
+        pid=$(cat /run/main 2>/dev/null)
+        stop() {
+          [ -z "$pid" ] || kill "$pid"
+          while [ -n "$pid" ] && grep -qs haproxy "/proc/$pid/cmdline"; do sleep 0.05; done
+        }
+        case $1 in
+          show) echo "MainPID=$pid" ;;
+          stop) stop ;;
+          restart)
+            stop
+            /usr/sbin/haproxy -W -D -p /run/main -f /etc/haproxy/haproxy.cfg $(cat /run/options) >/run/log 2>&1 ;;
+        esac
+        """);
+    AddressSharing sharing =
+        new AddressSharing(
+            host,
+            newcomer,
+            List.of(),
+            new ShareAddress(
+                "k8s-node1",
+                new Identity(List.of("k8s-node1"), List.of("10.0.0.1")),
+                new Identity(List.of("k8s-node2"), List.of("10.0.0.2")),
+                List.of("haproxy"),
+                List.of(),
+                Map.of("k8s-node1", first, "k8s-node2", second),
+                List.of(),
+                List.of()));
+    try {
+      assertThatThrownBy(() -> sharing.act((_, _, _) -> {}))
+          .isInstanceOfSatisfying(
+              StepException.class, e -> assertThat(advice(e)).contains("-f options"));
+
+      newcomer.must("echo -f /etc/haproxy/conf.d >/run/options", Duration.ofSeconds(60));
+      sharing.act((_, _, _) -> {});
+
+      assertThat(
+              new HaproxyUpdate(
+                      newcomer, new HaproxyServers(Map.of("k8s-node1", first, "k8s-node2", second)))
+                  .check())
+          .isTrue();
+    } finally {
+      newcomer.must("systemctl stop", Duration.ofSeconds(60));
+    }
   }
 }

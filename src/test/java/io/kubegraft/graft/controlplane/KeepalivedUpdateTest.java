@@ -260,6 +260,8 @@ class KeepalivedUpdateTest {
           @^other include conf.d/api.conf  | write the lines out | include conf.d/api.conf
           include conf.d/*                 | end in .conf        | include conf.d/*.conf
           include conf.d/api.conf;}        | delete it           | include conf.d/api.conf
+          include conf.d/{api,web}.conf    | by its full path    | include conf.d/api.conf
+          include conf.d/api.conf;global_defs {  | close it with } | include conf.d/api.conf;global_defs {;}
           """)
   void aFileThatIsNotUnderstoodIsNotTouchedUntilTheAdviceIsFollowed(
       String text, String advice, String followed) {
@@ -267,13 +269,73 @@ class KeepalivedUpdateTest {
     running(text.replace(';', '\n') + "\n");
     String before = host.loaded();
 
+    assertRefusedWith(advice);
+    assertThat(host.files.text("/etc/keepalived/conf.d/api.conf")).isEqualTo(PLAIN);
+
+    host.files.file(KeepalivedConfig.PATH, followed.replace(';', '\n') + "\n");
+
+    assertGetsOnlyANewPeer(before);
+  }
+
+  @Test
+  void aFileThatIsIncludedTwiceIsNotTouchedUntilEachInstanceHasItsOwn() {
+    String api = PLAIN.replace("unicast_peer { 10.0.0.2 }", "include peers.conf");
+    String web = api.replace("api", "web").replace("51", "52").replace(".100", ".200");
+    host.files.file("/etc/keepalived/peers.conf", "unicast_peer { 10.0.0.2 }\n");
+    running(web + api);
+    String before = host.loaded();
+    assertRefusedWith("give each place a file of its own");
+
+    host.sh("cp /etc/keepalived/peers.conf /etc/keepalived/web.conf");
+    host.files.file(KeepalivedConfig.PATH, web.replace("peers.conf", "web.conf") + api);
+
+    assertGetsOnlyANewPeer(before);
+  }
+
+  @Test
+  void aStateUnderAnotherNameIsRefusedUntilItsSettingIsTakenOut() {
+    running("global_defs {\n  instance ours\n  data_use_instance\n}\n" + PLAIN);
+    assertRefusedWith("take data_use_instance out, and reload keepalived");
+
+    host.sh(
+        "sed -i /data_use_instance/d /etc/keepalived/keepalived.conf; kill -HUP $(cat /run/main)");
+
+    assertThat(unclearInThePlan()).isEmpty();
+    update(List.of("10.0.0.4"), List.of());
+    assertThat(host.loaded()).endsWith("peer 10.0.0.4\n");
+  }
+
+  @Test
+  void aFileThatIsGivenWithFIsRefusedUntilItIsMovedWithWhatItIncludes() {
+    host.files.file("/opt/vip/conf.d/api.conf", PLAIN);
+    host.files.file("/opt/vip/main.conf", "include conf.d/*.conf\n");
+    host.sh("mkdir /etc/keepalived/; echo /opt/vip/main.conf >/run/unit-f");
+    host.startKeepalived();
+    String before = host.loaded();
+    assertThat(unclearInThePlan())
+        .extracting(Unclear::change)
+        .containsExactly(
+            "move it to /etc/keepalived/keepalived.conf, with the files that it includes by"
+                + " relative paths, and start keepalived without -f");
+
+    host.sh(
+        """
+        mv /opt/vip/main.conf /etc/keepalived/keepalived.conf
+        mv /opt/vip/conf.d /etc/keepalived/
+        rm /run/unit-f
+        """);
+    host.startKeepalived();
+
+    assertGetsOnlyANewPeer(before);
+  }
+
+  private void assertRefusedWith(String advice) {
     assertThat(unclearInThePlan().getFirst().change()).contains(advice);
     assertThatThrownBy(() -> update(List.of("10.0.0.4"), List.of()))
         .isInstanceOf(StepException.class);
-    assertThat(host.files.text("/etc/keepalived/conf.d/api.conf")).isEqualTo(PLAIN);
+  }
 
-    host.files.file(KeepalivedConfig.PATH, followed + "\n");
-
+  private void assertGetsOnlyANewPeer(String before) {
     assertThat(unclearInThePlan()).isEmpty();
     update(List.of("10.0.0.4"), List.of());
     assertThat(host.loaded()).isEqualTo(before + "peer 10.0.0.4\n");
