@@ -1,31 +1,36 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.remote.Access;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Splits a line of ssh arguments as Ansible does, by the rules of Python's `shlex.split`: blanks
 /// separate, quotes hold together, and within double quotes a backslash stands for itself unless a
 /// quote or another backslash follows.
 final class SshArguments {
-  private static final Pattern CONFIGURATION = Pattern.compile("-F.+");
+  private static final String FILES = "-[Fi].+|-o(?i:IdentityFile[= ].+)";
 
   /// Not a ProxyCommand of another program: it may have a password in it.
-  private static final Pattern PROXY =
-      Pattern.compile("-J.+|-o(?i:ProxyJump[= ].+|ProxyCommand[= ]+ssh .+)");
+  private static final String PROXY =
+      "|-J.+|-o(?i:ProxyJump[= ].+|ProxyCommand[= ]+(/\\S*/)?ssh .+)";
 
   private SshArguments() {}
 
-  /// Those of the words that say how a host is reached.
-  ///
-  /// @param jumps whether a jump host is given besides; ssh takes only one way
-  static List<String> way(List<String> words, boolean jumps) {
+  /// Those of a host's ssh arguments that say how it is reached, where nothing else says so.
+  static List<String> way(Access access) {
+    List<String> words =
+        Stream.concat(access.firstArgs().stream(), access.commonArgs().stream()).toList();
+    String wanted =
+        FILES
+            + (access.jump().isEmpty() ? PROXY : "")
+            + (access.port().isEmpty() ? "|-p.+|-o(?i:Port[= ].+)" : "")
+            + (access.user().isEmpty() ? "|-l.+|-o(?i:User[= ].+)" : "");
     List<String> way = new ArrayList<>();
     for (int i = 0; i < words.size(); i++) {
-      boolean apart = words.get(i).matches("-[FJo]") && i + 1 < words.size();
+      boolean apart = words.get(i).matches("-[FJilop]") && i + 1 < words.size();
       List<String> option = apart ? List.of(words.get(i), words.get(++i)) : List.of(words.get(i));
-      String whole = String.join("", option);
-      if (CONFIGURATION.matcher(whole).matches() || (!jumps && PROXY.matcher(whole).matches())) {
+      if (String.join("", option).matches(wanted)) {
         way.addAll(option);
       }
     }

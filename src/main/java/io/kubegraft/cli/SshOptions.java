@@ -26,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -226,9 +225,7 @@ final class SshOptions implements HostLogins {
               access.port(),
               access.become().wanted(),
               access.jump().map(SshOptions::way),
-              SshArguments.way(
-                  Stream.concat(access.firstArgs().stream(), access.commonArgs().stream()).toList(),
-                  access.jump().isPresent())));
+              SshArguments.way(access)));
     } catch (InputException | InventoryException _) {
       return Optional.empty();
     }

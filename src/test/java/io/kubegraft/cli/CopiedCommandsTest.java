@@ -73,27 +73,31 @@ class CopiedCommandsTest {
   @Test
   void sshByHandGoesTheWayThatTheInventoryNames() throws Exception {
     put("my ssh.cfg", "Host w1\n  HostName 192.0.2.7\n");
-    Path file =
-        put(
-            FILE,
-            HOSTS
-                + """
-                [all:vars]
-                ansible_ssh_args=-C -F "my ssh.cfg" -o ControlMaster=auto
-                ansible_ssh_common_args=-o ProxyCommand="ssh -W %h:%p gate"
-                """);
-    Operator operator =
-        new Operator(
-            new SshOptions().byHand(InventoryReader.read(List.of(file), List.of())),
-            Optional.empty(),
-            "",
-            Optional.empty());
+    put("my.key", "");
+    String line =
+        byHand(
+            """
+            ansible_ssh_args=-C -F "my ssh.cfg" -o ControlMaster=auto -o Port=2022 -l deploy -i my.key
+            ansible_ssh_common_args=-o ProxyCommand="/usr/bin/ssh -W %h:%p gate"
+            """);
 
     // With -G ssh only says what it would do.
-    assertThat(sh(Next.on("w1", "true").inWords(operator).replaceFirst("^ssh", "ssh -G")))
-        .contains("hostname 192.0.2.7\n", "proxycommand ssh -W %h:%p gate\n");
-    assertThat(SshArguments.way(List.of("-o", "ProxyCommand=sshpass -p secret ssh gate"), false))
-        .isEmpty();
+    assertThat(sh(line.replaceFirst("^ssh", "ssh -G")))
+        .contains("hostname 192.0.2.7\n", "port 2022\n", "user deploy\n", "identityfile my.key\n")
+        .contains("proxycommand /usr/bin/ssh -W %h:%p gate\n");
+  }
+
+  @Test
+  void aProxyCommandThatMayHoldAPasswordIsNotShown() throws Exception {
+    assertThat(byHand("ansible_ssh_common_args=-o ProxyCommand='sshpass -p secret ssh gate'\n"))
+        .doesNotContain("secret");
+  }
+
+  private String byHand(String variables) throws IOException {
+    Path file = put(FILE, HOSTS + "[all:vars]\n" + variables);
+    var logins = new SshOptions().byHand(InventoryReader.read(List.of(file), List.of()));
+    return Next.on("w1", "true")
+        .inWords(new Operator(logins, Optional.empty(), "", Optional.empty()));
   }
 
   /// The last line before `More:`.
