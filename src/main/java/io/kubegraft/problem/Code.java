@@ -173,10 +173,11 @@ public enum Code {
           + "of two. `--accept-even` allows it."),
   ENDPOINT(
       Group.CLUSTER,
-      "The API has no address of its own",
+      "The API has no address of its own, or a host would not reach it",
       "Control planes can only be added to a cluster whose API has an address that can lead to any "
           + "of them: a name in DNS or in /etc/hosts, or a virtual address. A plain `kubeadm init` "
-          + "sets none. `kubegraft endpoint` puts one everywhere."),
+          + "sets none. `kubegraft endpoint` puts one everywhere. A host does not reach an address "
+          + "that its NO_PROXY lacks, or whose name cloud-init takes out of /etc/hosts."),
   ETCD_STACKED(
       Group.CLUSTER,
       "kubeadm runs this cluster's etcd (stacked etcd)",
