@@ -162,7 +162,7 @@ public final class WorkFactory {
       case Action.OwnName names -> new OwnNames(host, names);
       case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
       case Action.EnableService service -> new ServiceStart(host, service);
-      case RecoveryAction recovery -> RecoveryWorkFactory.workFor(host, recovery);
+      case RecoveryAction recovery -> OfflineWorkFactory.workFor(host, recovery);
       case RemovalAction removal -> removalWork(host, removal);
       case EtcdAction etcd -> etcdWork(host, etcd);
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);

@@ -128,7 +128,7 @@ public final class RecordedRun implements AutoCloseable {
   /// The same for a cluster that was down when the run began, and may still be.
   ///
   /// @param next what goes on from there
-  public Proof proveFromAnOutage(Supplier<Session> opening, Event.RunResult result, Next next) {
+  Proof proveFromAnOutage(Supplier<Session> opening, Event.RunResult result, Next next) {
     try (Session session = opening.get()) {
       reporting.seen(session);
       return new Proving(session).proveRecovery(log, result, next);

@@ -94,10 +94,6 @@ public final class LostCluster implements AutoCloseable {
     return fleet;
   }
 
-  int forks() {
-    return forks;
-  }
-
   @Override
   public void close() {
     fleet.close();

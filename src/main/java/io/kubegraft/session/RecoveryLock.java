@@ -1,4 +1,4 @@
-package io.kubegraft.operation.recover;
+package io.kubegraft.session;
 
 import io.kubegraft.run.RunFolder;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /// One recovery at a time from this machine: while the API is away there is no Lease to be had. A
 /// file beside the runs, locked until the process ends, however it ends. Other machines know
 /// nothing of it; the steps look at each host again before they touch it.
-public final class RecoveryLock implements AutoCloseable {
+final class RecoveryLock implements AutoCloseable {
   private static final String NAME = "recover.lock";
 
   private final FileChannel file;
@@ -27,7 +27,7 @@ public final class RecoveryLock implements AutoCloseable {
   /// @param runs the folder of the runs
   /// @param holder who we are, for others to read
   /// @return empty if another process holds it
-  public static Optional<RecoveryLock> take(Path runs, String holder) {
+  static Optional<RecoveryLock> take(Path runs, String holder) {
     Path path = path(runs);
     try {
       Files.createDirectories(runs);
@@ -55,7 +55,7 @@ public final class RecoveryLock implements AutoCloseable {
   }
 
   /// Who holds it, as they wrote it down.
-  public static String holder(Path runs) {
+  static String holder(Path runs) {
     try {
       return Files.readString(path(runs)).strip();
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.kubegraft.operation.recover;
+package io.kubegraft.session;
 
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.remote.Fleet;

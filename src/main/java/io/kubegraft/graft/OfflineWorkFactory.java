@@ -11,11 +11,11 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 
-/// Where a cluster is recovered: the hosts alone, for there is no live cluster.
-public final class RecoveryWorkFactory {
+/// Where steps are done that need the hosts alone, and no live cluster.
+public final class OfflineWorkFactory {
   private final Fleet fleet;
 
-  public RecoveryWorkFactory(Fleet fleet) {
+  public OfflineWorkFactory(Fleet fleet) {
     this.fleet = fleet;
   }
 
