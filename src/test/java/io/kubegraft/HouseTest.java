@@ -146,6 +146,7 @@ class HouseTest {
           entry("plan.grow", OF_PLANNERS),
           entry("plan.remove", OF_PLANNERS),
           entry("plan.endpoint", OF_PLANNERS),
+          entry("plan.certificates", OF_PLANNERS),
           entry("plan.upgrade", OF_PLANNERS),
           entry("plan.recovery", OF_PLANNERS),
           entry(
@@ -156,6 +157,7 @@ class HouseTest {
           entry("operation.remove", Set.of()),
           entry("operation.replace", Set.of("operation.grow", "operation.remove")),
           entry("operation.endpoint", Set.of()),
+          entry("operation.certificates", Set.of()),
           entry("operation.fetch", Set.of()),
           entry("operation.upgrade", Set.of("operation.fetch")),
           entry("operation.recover", Set.of()),
@@ -164,6 +166,7 @@ class HouseTest {
           entry("plan.trial", Set.of("plan.step")),
           entry("graft.step", Set.of()),
           entry("graft.trial", Set.of("graft.step")),
+          entry("graft.certificates", Set.of("graft.step")),
           entry("graft.copy", Set.of("graft.step")),
           entry("graft.join", Set.of("graft.step")),
           entry("graft.host", Set.of("graft.step")),

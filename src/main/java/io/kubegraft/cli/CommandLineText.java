@@ -27,17 +27,23 @@ final class CommandLineText {
   static void remember(ParseResult parsed) {
     CommandWords.remember(
         parsed.hasSubcommand()
-            ? words(parsed.subcommand(), _ -> true).stream()
+            ? words(last(parsed), _ -> true).stream()
                 .map(CommandWords::shown)
                 .collect(Collectors.joining(" "))
             : "");
+  }
+
+  /// Of the command that is carried out: `renew` in `kubegraft certs renew`.
+  static ParseResult last(ParseResult parsed) {
+    return parsed.hasSubcommand() ? last(parsed.subcommand()) : parsed;
   }
 
   /// The command with its arguments.
   ///
   /// @param which options
   static List<String> words(ParseResult parsed, Predicate<OptionSpec> which) {
-    List<String> words = new ArrayList<>(List.of(parsed.commandSpec().name()));
+    List<String> words = new ArrayList<>(List.of(parsed.commandSpec().qualifiedName().split(" ")));
+    words.removeFirst();
     parsed
         .matchedPositionalsSet()
         .forEach(positional -> words.addAll(positional.originalStringValues()));
@@ -105,7 +111,7 @@ final class CommandLineText {
       return Optional.empty();
     }
     List<String> hidden =
-        parsed.subcommand().matchedOptions().stream()
+        last(parsed).matchedOptions().stream()
             .filter(CommandLineText::isVariables)
             .flatMap(option -> option.originalStringValues().stream())
             .filter(value -> !value.startsWith("@"))
@@ -135,8 +141,7 @@ final class CommandLineText {
     all.addAll(more);
     CommandLine program = Main.commandLine().setOverwrittenOptionsAllowed(true);
     ParseResult parsed = program.parseArgs(all.toArray(String[]::new));
-    if (parsed.hasSubcommand()
-        && parsed.subcommand().commandSpec().userObject() instanceof PlanningCommand plans) {
+    if (last(parsed).commandSpec().userObject() instanceof PlanningCommand plans) {
       return plans;
     }
     throw new CommandLine.ParameterException(program, "no command that plans");

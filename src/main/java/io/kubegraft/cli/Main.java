@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
       RecoverCommand.class,
       EndpointCommand.class,
       UpgradeCommand.class,
+      CertsCommand.class,
       StatusCommand.class,
       VerifyCommand.class,
       DiagramCommand.class,
@@ -41,7 +42,7 @@ import picocli.CommandLine.Command;
       "0:everything was done, or there was nothing to do",
       "1:a bug in kubegraft, or standard output can't be written (a full disk)",
       "2:--detailed-exitcode with plan or --plan: there is"
-          + " something to do; check: --fix can fix everything that is wrong",
+          + " something to do; check: --fix can fix everything that is wrong; certs --expiring: some must be renewed",
       "3:the inventory or the command line is wrong; no host was contacted",
       "4:refused: the plan is refused, the cluster can't be read, another run is"
           + " active, or the state folder can't be written; nothing was changed. status:"

@@ -63,7 +63,7 @@ final class Misplaced {
   /// Of a command that needs an inventory and was given none.
   static InputException noInventory(ParseResult program) {
     List<String> args = program.originalArgs();
-    Set<String> inventories = inventories(program.subcommand());
+    Set<String> inventories = inventories(CommandLineText.last(program));
     return missing(INVENTORY, inventories, args)
         // It was taken for the host that the command needs.
         .or(() -> missing(INVENTORY, inventories, with(args, List.of("HOST"))))

@@ -1,5 +1,6 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.session.Planned;
@@ -10,6 +11,8 @@ import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -26,13 +29,35 @@ final class PlanOrDoOptions {
       description = "With --plan: exit with 2 if there is something to do.")
   private boolean detailed;
 
+  /// What can't be done is said before anything is connected to.
+  void check() {
+    if (planOnly) {
+      saving.check();
+    } else {
+      saving.needs("--plan", Next.applyWith("--plan --out FILE"));
+    }
+  }
+
+  /// For a cluster that is down.
+  ///
+  /// @param showing shows the plan
+  /// @param running gives the exit code
+  int withoutApi(Supplier<Plan> showing, IntSupplier running) {
+    if (!planOnly) {
+      return running.getAsInt();
+    }
+    int exitCode = Results.exitCode(showing.get(), detailed);
+    saving.refuse("a saved plan is for a cluster that works");
+    return exitCode;
+  }
+
   /// Shows the plan, and carries it out unless only the plan was asked for.
   ///
   /// @param parsed as which it was parsed
   int carryOut(OutputOptions output, RunOptions run, PlanningCommand command, CommandSpec parsed) {
 
     if (!planOnly) {
-      saving.needs("--plan", Next.applyWith("--plan --out FILE"));
+      check();
       return command.request().carryOut(output, run, command, Optional.empty());
     }
     PlanningCommand.Request request = command.request();

@@ -1,11 +1,13 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.PlanFile;
 import io.kubegraft.session.Planned;
+import io.kubegraft.session.RefusedException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +41,14 @@ final class SaveOptions {
   void needs(String option, Next next) {
     if (file != null) {
       throw new InputException("--out saves a plan, and needs " + option, next);
+    }
+  }
+
+  /// Where a plan can't be saved.
+  void refuse(String why) {
+    if (file != null) {
+      throw new RefusedException(
+          Code.CERTIFICATES_EXPIRED, "not saved to " + file + ": " + why, Next.kubegraft("apply"));
     }
   }
 

@@ -1,11 +1,13 @@
 package io.kubegraft.graft;
 
+import io.kubegraft.graft.certificates.CertificateRenewal;
 import io.kubegraft.graft.controlplane.ApiServerFollow;
 import io.kubegraft.graft.etcd.DataCopy;
 import io.kubegraft.graft.etcd.LoneMember;
 import io.kubegraft.graft.etcd.SnapshotRestore;
 import io.kubegraft.graft.etcd.StandingAside;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
@@ -23,6 +25,9 @@ public final class OfflineWorkFactory {
   public Work workFor(Step step) {
     if (step.action() instanceof RecoveryAction action) {
       return workFor(fleet.host(step.host()), action);
+    }
+    if (step.action() instanceof CertificateAction action) {
+      return CertificateRenewal.workFor(fleet, fleet.host(step.host()), action);
     }
     throw new IllegalArgumentException(step.id() + " needs a live cluster");
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.graft;
 
+import io.kubegraft.graft.certificates.CertificateRenewal;
 import io.kubegraft.graft.controlplane.AddressRelease;
 import io.kubegraft.graft.controlplane.AddressSharing;
 import io.kubegraft.graft.controlplane.ApiServerUpdate;
@@ -78,6 +79,7 @@ import io.kubegraft.graft.trial.PullTrial;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
@@ -88,7 +90,6 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -163,6 +164,7 @@ public final class WorkFactory {
       case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
       case Action.EnableService service -> new ServiceStart(host, service);
       case RecoveryAction recovery -> OfflineWorkFactory.workFor(host, recovery);
+      case CertificateAction certificates -> CertificateRenewal.workFor(fleet, host, certificates);
       case RemovalAction removal -> removalWork(host, removal);
       case EtcdAction etcd -> etcdWork(host, etcd);
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);
@@ -249,12 +251,8 @@ public final class WorkFactory {
       case ControlPlaneAction.KubeadmConfig config -> new KubeadmConfigMap(cluster.api(), config);
       case ControlPlaneAction.ClusterInfo info -> new ClusterInfoMap(cluster.api(), info);
       case ControlPlaneAction.Kubeconfigs kubeconfigs -> new KubeconfigServers(host, kubeconfigs);
-      case ControlPlaneAction.NameApiServer(String node, List<String> etcdServers, String name) ->
-          new ApiServerUpdate(
-              cluster.api(),
-              planes,
-              host,
-              new ControlPlaneAction.UpdateApiServer(node, etcdServers, List.of(name)));
+      case ControlPlaneAction.NameApiServer name ->
+          ApiServerUpdate.naming(cluster.api(), planes, host, name);
       case ControlPlaneAction.FollowEndpoint follow -> new EndpointFollow(cluster, host, follow);
       case ControlPlaneAction.Balancer balancer -> new BalancerCommand(balancer);
       case ControlPlaneAction.KubeProxy proxy -> new KubeProxyServer(cluster.api(), proxy);

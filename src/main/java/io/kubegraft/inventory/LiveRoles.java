@@ -81,6 +81,14 @@ public final class LiveRoles {
             .equals(Optional.of("local"));
   }
 
+  /// Hosts that may be nodes, while no API server can tell.
+  public static List<String> possible(Inventory inventory) {
+    Set<String> planes = Set.copyOf(likely(inventory));
+    return inventory.hosts().stream()
+        .filter(host -> planes.contains(host) || seemsOfTheCluster(inventory, host))
+        .toList();
+  }
+
   /// As far as can be told without the cluster.
   static boolean seemsOfTheCluster(Inventory inventory, String host) {
     return !inventory.roles(host).isEmpty()

@@ -203,6 +203,14 @@ public enum Code {
       "The clocks can't be compared",
       "kubegraft compares a new host's clock with the clock of the control plane through "
           + "which it reads the cluster. That host could not be checked."),
+  CERTIFICATES_EXPIRED(
+      Group.CLUSTER,
+      "Certificates have expired",
+      "kubeadm's certificates are valid for one year. After that the API can't be used, and a kubelet that restarts starts no pod. `kubegraft certs` lists them over SSH, and `kubegraft certs renew` brings the cluster back."),
+  CERTIFICATE_CLOCK(
+      Group.CLUSTER,
+      "A clock is too wrong for certificates",
+      "A host whose clock is wrong takes good certificates for expired ones. kubegraft signs nothing for a host whose clock differs from this machine's by more than 5 minutes. Set the clock that is wrong: no renewal may be needed then."),
   COMPONENTS_DIFFER(
       Group.CLUSTER,
       "kubeadm-config differs from what is running",
@@ -473,6 +481,10 @@ public enum Code {
       "A certificate request is waiting for approval",
       "The kubelet has requested its serving certificate, and nobody has approved the "
           + "request. With `--approve-serving-csr` kubegraft approves it."),
+  CERTIFICATE_RENEWAL(
+      Group.STEPS,
+      "A certificate can't be renewed",
+      "A renewal needs the old certificate and its key, openssl on the host, and a valid CA whose key is on a control plane or an etcd host. Until a new certificate is proven, the old file lies beside it, with `.kubegraft-old` at the end of its name."),
   ETCD_CERTIFICATES(
       Group.STEPS,
       "etcd certificates are missing or wrong",

@@ -10,12 +10,12 @@ import java.util.Optional;
 /// Asks the operator before anything is changed.
 ///
 /// @param given whether he has said yes on the command line
-record Consent(boolean given, Views.Format format) {
+public record Consent(boolean given, Views.Format format) {
   /// Returns if he agrees.
   ///
   /// @param withYes the command that doesn't ask
   /// @throws RefusedException if he doesn't, or can't be asked
-  void ask(String question, Next withYes) {
+  public void ask(String question, Next withYes) {
     if (given) {
       return;
     }

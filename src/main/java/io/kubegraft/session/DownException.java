@@ -1,5 +1,6 @@
 package io.kubegraft.session;
 
+import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.etcd.OutageAdvice;
@@ -13,10 +14,10 @@ public final class DownException extends RuntimeException {
   private final transient Outage outage;
   private final transient OutageAdvice advice;
 
-  DownException(ClusterSpec spec, Outage outage) {
+  DownException(ClusterSpec spec, Outage outage, CertificateSurvey certificates) {
     this.spec = spec;
     this.outage = outage;
-    this.advice = OutageAdvice.of(spec, outage);
+    this.advice = OutageAdvice.of(spec, outage).with(certificates);
   }
 
   public Problem problem() {

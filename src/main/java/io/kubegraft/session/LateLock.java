@@ -4,18 +4,23 @@ import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.ClusterLock.LockedException;
+import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /// The cluster's lock for a run that begins while there is no API: it is taken as soon as an API
 /// server answers, so that no other run starts in the middle of this one.
 final class LateLock implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration FIRST_TRY = Duration.ofSeconds(3);
 
   private final Fleet fleet;
   private final List<String> controlPlanes;
   private final String holder;
+  private final CountDownLatch triedAll = new CountDownLatch(1);
   private final Thread trying;
   private volatile Optional<Held> held = Optional.empty();
   private volatile Optional<String> other = Optional.empty();
@@ -28,6 +33,12 @@ final class LateLock implements AutoCloseable {
     this.controlPlanes = controlPlanes;
     this.holder = holder;
     this.trying = Thread.ofVirtual().name("kubegraft-late-lock").start(this::keepTrying);
+    // Where the API works, no step begins beside another run.
+    try {
+      boolean _ = triedAll.await(TimeLimits.stretched(FIRST_TRY).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void keepTrying() {
@@ -38,6 +49,7 @@ final class LateLock implements AutoCloseable {
             attempt(host);
           }
         }
+        triedAll.countDown();
         Thread.sleep(PAUSE);
       }
     } catch (InterruptedException e) {

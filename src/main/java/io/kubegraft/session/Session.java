@@ -12,6 +12,7 @@ import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.Settling;
@@ -113,8 +114,17 @@ public final class Session implements AutoCloseable {
       }
       return new Session(spec, fleet, cluster.among(real), forks, settling);
     } catch (OutageException e) {
-      fleet.close();
-      throw new DownException(said.orElseGet(() -> LiveRoles.unseen(inventory)), e.outage());
+      try (fleet) {
+        List<String> up =
+            e.outage().hosts().entrySet().stream()
+                .filter(host -> host.getValue().login().isHealthy())
+                .map(Map.Entry::getKey)
+                .toList();
+        throw new DownException(
+            said.orElseGet(() -> LiveRoles.unseen(inventory)),
+            e.outage(),
+            CertificateProbe.ofFiles(fleet, up, forks));
+      }
     } catch (RuntimeException e) {
       fleet.close();
       throw e;

@@ -50,7 +50,9 @@ class AdvisedCommandsTest {
     Optional<CommandLine> found =
         Optional.ofNullable(Main.commandLine().getSubcommands().get(all.getFirst()));
     assertThat(found).as("kubegraft %s", words).isPresent();
-    CommandLine command = found.orElseThrow();
+    CommandLine first = found.orElseThrow();
+    CommandLine command =
+        first.getSubcommands().getOrDefault(all.size() > 1 ? all.get(1) : "", first);
     all.stream()
         .skip(1)
         .filter(word -> word.startsWith("-"))

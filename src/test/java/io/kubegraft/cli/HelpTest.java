@@ -39,19 +39,19 @@ class HelpTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "certs --help",
-        "certs -h",
-        "--help certs",
-        "certs --version",
-        "certs renew --help",
-        "certs plan --help",
-        "runs certs --help"
+        "paint --help",
+        "paint -h",
+        "--help paint",
+        "paint --version",
+        "paint renew --help",
+        "paint plan --help",
+        "runs paint --help"
       })
   void thereIsNoHelpForACommandThatThereIsNot(String typed) {
     Cli cli = Cli.run(typed.split(" "));
 
     assertThat(cli.exit()).isEqualTo(3);
-    assertThat(cli.complaint()).contains("there is no command certs");
+    assertThat(cli.complaint()).contains("there is no command paint");
     assertThat(cli.out()).isEmpty();
   }
 

@@ -2,12 +2,16 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.model.ModelCluster.Member;
+import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// What each kind of step does to a {@link ModelCluster}: a list of changes, between any two of
 /// which a run may be killed. A step asks the rules that its class in `graft` asks, and fails as
@@ -90,6 +95,7 @@ final class Effects {
           });
       case Action.OwnName _ -> List.of(() -> host.ownName = true);
       case Action.AddLocalProxy proxy -> List.of(() -> host.upstreams = proxy.servers());
+      case CertificateAction action -> ofCertificates(action);
       case EtcdAction action -> ofEtcd(action);
       case ControlPlaneAction action -> ofControlPlane(action);
       case RemovalAction action -> ofRemoval(action);
@@ -378,6 +384,55 @@ final class Effects {
           .noneMatch(it -> it.host.servesV2 || it.host.etcd.equals("3.5.16"));
     }
     host.etcd = to;
+  }
+
+  private List<Runnable> ofCertificates(CertificateAction action) {
+    return switch (action) {
+      case CertificateAction.Install install -> installed(install.batch()).toList();
+      case CertificateAction.Prove prove -> proven(prove.batch()).toList();
+      case CertificateAction.Renew renew ->
+          Stream.concat(installed(renew.batch()), proven(renew.batch())).toList();
+      case CertificateAction.RestartApiServer _ -> List.of(this::restartApiServer);
+    };
+  }
+
+  private Stream<Runnable> installed(CertificateAction.Batch batch) {
+    Stream<Runnable> files =
+        certificates(batch)
+            .map(one ->
+                () -> {
+                  one.replaces = one.replaces.or(() -> Optional.of(one.ends));
+                  one.serial = HostCertificate.OWN_SERIAL;
+                  one.begins = Surveys.NOW;
+                  one.ends = Surveys.NOW + 365 * HostCertificate.DAY;
+                });
+    return Stream.concat(
+        files,
+        Stream.<Runnable>of(this::restartApiServer)
+            .filter(_ -> batch.restarts().contains("kube-apiserver")));
+  }
+
+  private void restartApiServer() {
+    Surveys.One loopback = cluster.certificates.on(host.name).of(CertificateUse.APISERVER_LOOPBACK);
+    loopback.begins = Surveys.NOW;
+    loopback.ends = Surveys.NOW + 365 * HostCertificate.DAY;
+  }
+
+  private Stream<Runnable> proven(CertificateAction.Batch batch) {
+    return certificates(batch)
+        .map(one ->
+            () -> {
+              if (host.manifests
+                  ? !cluster.serves(host)
+                  : cluster.machines(cluster::serves).isEmpty()) {
+                throw failure("no API server answers");
+              }
+              one.replaces = Optional.empty();
+            });
+  }
+
+  private Stream<Surveys.One> certificates(CertificateAction.Batch batch) {
+    return batch.items().stream().map(item -> cluster.certificates.on(host.name).of(item.use()));
   }
 
   private List<Runnable> ofRecovery(RecoveryAction action) {

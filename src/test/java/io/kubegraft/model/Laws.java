@@ -6,6 +6,7 @@ import io.kubegraft.model.ModelCluster.Member;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Handling;
@@ -104,6 +105,8 @@ final class Laws {
   static void neverTwoDisruptionsAtOnce(Plan plan, ModelCluster cluster) {
     List<Step> away =
         plan.steps().stream()
+            // It restarts only API servers that nobody can use.
+            .filter(step -> !(step.action() instanceof CertificateAction.Install))
             .filter(step ->
                 switch (step.disrupts()) {
                   case Disruption.ChangesMembership _, Disruption.Stops _ -> true;

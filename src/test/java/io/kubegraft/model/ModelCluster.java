@@ -1,10 +1,12 @@
 package io.kubegraft.model;
 
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.role.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// A cluster as a few values, for seeded tests of every operation. Who is healthy follows from what
 /// is on and what runs. {@link Looks} reads it as the surveys do, and {@link Effects} changes it as
@@ -54,6 +57,9 @@ final class ModelCluster {
 
   /// Whether pods of kube-proxy are being replaced.
   boolean rolling;
+
+  /// Of the hosts that a wish about them has named.
+  final Surveys certificates = new Surveys();
 
   /// One of etcd's list.
   static final class Member {
@@ -129,9 +135,16 @@ final class ModelCluster {
     return leader.filter(_ -> hasQuorum());
   }
 
+  boolean hasExpired(Machine host, CertificateUse use) {
+    return Stream.ofNullable(certificates.hosts.get(host.name))
+        .flatMap(has -> Stream.ofNullable(has.all.get(use)))
+        .anyMatch(it -> it.ends <= Surveys.NOW);
+  }
+
   boolean serves(Machine host) {
     return host.on
         && host.serverRuns
+        && !hasExpired(host, CertificateUse.APISERVER)
         && hasQuorum()
         && voters().stream()
             .anyMatch(member ->

@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.RemovalAction;
@@ -207,7 +208,9 @@ final class ModelRun implements Guard.Vitals {
               && step.disruptsSomething()
               && plan.isWatched()
               && coordinator.isPresent()) {
-            assertThat(troubles(true)).as("not healthy when %s begins", step.id()).isEmpty();
+            // A renewal restarts no server, and must not wait for a control plane that is lost.
+            boolean all = !(step.action() instanceof CertificateAction.Renew);
+            assertThat(troubles(all)).as("not healthy when %s begins", step.id()).isEmpty();
           }
           Laws.during(cluster, leaving, effect);
           if (++changes == diesAt) {

@@ -51,6 +51,7 @@ class ModelTest {
                 "upgrade",
                 Task::upgrade,
                 "etcd-v2-off new-etcd control-plane rollout new-coredns new-containerd new-kubelet uncordon check pause"),
+            operation("certs", Task::certs, "renew loopback revive prove"),
             operation("recover", Task::recover, "stand-aside copy-data alone follow"))
         .filter(each ->
             ((Named<?>) each.get()[0])

@@ -2,10 +2,14 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.operation.certificates.Renew;
 import io.kubegraft.operation.endpoint.SetEndpoint;
 import io.kubegraft.operation.grow.Grow;
 import io.kubegraft.operation.remove.Remove;
@@ -13,6 +17,10 @@ import io.kubegraft.operation.replace.Replace;
 import io.kubegraft.operation.upgrade.UpgradeCluster;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.certificates.Renewal;
+import io.kubegraft.plan.certificates.RenewalRequest;
+import io.kubegraft.plan.certificates.Revival;
+import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
@@ -239,6 +247,58 @@ record Task(
           assertThat(cluster.members)
               .allMatch(member -> last < 35 || member.host.etcd.startsWith("3.6."));
         });
+  }
+
+  /// In time, or when those of some hosts or of all have expired.
+  static Task certs(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    Surveys certificates = cluster.certificates;
+    int expiredOfThree = random.nextInt(4);
+    for (Machine host : cluster.machines.values()) {
+      certificates.add(host.name, host.registered, host.manifests, host.etcdData);
+      if (host.manifests) {
+        certificates.on(host.name).of(CertificateUse.APISERVER_LOOPBACK);
+      }
+      if (random.nextInt(3) < expiredOfThree) {
+        certificates.on(host.name).expire();
+      }
+    }
+    Supplier<CertificateSurvey> survey =
+        () -> {
+          certificates.off.clear();
+          cluster.machines(host -> !host.on).forEach(host -> certificates.off.add(host.name));
+          return certificates.survey();
+        };
+    // A revival leaves what has not expired to the next run.
+    RenewalRequest wanted =
+        new RenewalRequest(
+            Optional.of(HostCertificate.DAY).filter(_ -> expiredOfThree > 0),
+            Optional.empty(),
+            List.of());
+    Task inTime =
+        of(
+            cluster,
+            new Renew(wanted),
+            looks -> new Renewal.Found(looks.state(), survey.get(), Set.of("cp-0")),
+            () -> {
+              assertThat(cluster.machines(host -> host.manifests)).allMatch(cluster::serves);
+              assertThat(
+                      survey.get().hosts().values().stream().flatMap(host -> host.all().stream()))
+                  .allMatch(it ->
+                      it.replaces().isEmpty()
+                          && !it.isDueWithin(
+                              (expiredOfThree > 0 ? 1 : 300) * HostCertificate.DAY, Surveys.NOW));
+            });
+    return new Task(
+        cluster,
+        Set.of(),
+        () ->
+            survey.get().needsRevival()
+                ? Optional.of(
+                    new Planned(
+                        Revival.plan(cluster.spec(), survey.get(), wanted), Optional.empty()))
+                : inTime.planner().get(),
+        inTime.reached());
   }
 
   static Task recover(Random random) {

@@ -87,6 +87,22 @@ class KubeadmChainIT {
 
   @Test
   @Order(5)
+  void itsCertificatesAreRenewed(Lab lab) {
+    String serial =
+        "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
+    String before = lab.must("k8s-node1", serial);
+
+    new Kubegraft(lab, state)
+        .watched("certs", "renew", "--yes", "-i", inventory("k8s-node1", "k8s-node3"))
+        .ended()
+        .mustBeOk();
+
+    assertThat(lab.must("k8s-node1", serial)).isNotEqualTo(before);
+    assertThat(members(lab)).hasLineCount(2);
+  }
+
+  @Test
+  @Order(6)
   void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
     lab.off("k8s-node3");
 

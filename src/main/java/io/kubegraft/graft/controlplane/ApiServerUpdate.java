@@ -10,12 +10,14 @@ import io.kubegraft.observe.ServedCertificate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.ControlPlaneProbe;
+import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.PlainWords;
 import io.kubegraft.remote.Script;
+import io.kubegraft.view.run.Progress;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -84,6 +86,17 @@ public final class ApiServerUpdate implements Work {
     this.planes = planes;
     this.host = host;
     this.action = action;
+  }
+
+  /// It goes on asking the members that its manifest names, whatever the API shows of its pod.
+  public static Work naming(
+      KubeApi api, ControlPlanes planes, Host host, ControlPlaneAction.NameApiServer action) {
+    String asks = new ApiServerPod(planes, host, RESTART_LIMIT).manifest().required("etcd-servers");
+    return new ApiServerUpdate(
+        api,
+        planes,
+        host,
+        new UpdateApiServer(action.nodeName(), List.of(asks.split(",")), List.of(action.name())));
   }
 
   @Override

@@ -231,6 +231,10 @@ public final class KubeApi implements AutoCloseable {
   }
 
   /// Its nodes, to be read and changed.
+  public Leases leases() {
+    return new Leases(atOnce);
+  }
+
   public Nodes nodes() {
     return new Nodes(client, once, writes, patches);
   }

@@ -19,7 +19,12 @@ public final class ApiWords {
         return firstLine(String.valueOf(each.getMessage()));
       }
     }
-    return PlainWords.of(problem);
+    return plain(problem);
+  }
+
+  /// Of a server of the cluster, whose certificates kubegraft can list.
+  static String plain(Throwable problem) {
+    return PlainWords.of(problem).replace("; are the clocks right?", " (see kubegraft certs)");
   }
 
   private static String said(KubernetesClientException answer) {

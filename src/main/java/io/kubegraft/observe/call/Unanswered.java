@@ -12,7 +12,7 @@ public final class Unanswered {
   private Unanswered() {}
 
   public static String why(Host.Tunnel way, IOException seen) {
-    return way.problem().map(Unanswered::why).orElseGet(() -> PlainWords.of(seen));
+    return way.problem().map(Unanswered::why).orElseGet(() -> ApiWords.plain(seen));
   }
 
   /// Whether the request may never have left the host through which we ask: that says nothing of

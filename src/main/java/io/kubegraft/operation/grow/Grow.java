@@ -1,23 +1,45 @@
 package io.kubegraft.operation.grow;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.Derived;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.certificates.ReturningNodes;
 import io.kubegraft.plan.grow.GrowthFindings;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Makes the cluster what the inventory says: adds hosts, and puts right what has fallen behind.
 public record Grow(Scope scope) implements Operation<GrowthFindings> {
   @Override
   public GrowthFindings survey(Session session) {
-    return withPrerequisites(
-        session,
-        session.spec(),
-        Survey.look(session.fleet(), session.cluster(), session.spec(), scope, session.forks()));
+    GrowthFindings found =
+        withPrerequisites(
+            session,
+            session.spec(),
+            Survey.look(
+                session.fleet(), session.cluster(), session.spec(), scope, session.forks()));
+    // A host that has just not answered is not waited for again.
+    Set<String> read =
+        found.references().hosts().entrySet().stream()
+            .filter(host -> host.getValue() instanceof Derived.OnHost.Files)
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    return new GrowthFindings(
+        found.state(),
+        found.models(),
+        found.references(),
+        CertificateProbe.survey(
+            session.fleet(),
+            ReturningNodes.toRead(session.spec(), found.state(), read),
+            session.forks()));
   }
 
   /// For a cluster as it will be when other steps are done.
@@ -37,12 +59,17 @@ public record Grow(Scope scope) implements Operation<GrowthFindings> {
     return new GrowthFindings(
         session.cluster().read().with(before.state().hosts()),
         before.models(),
-        before.references());
+        before.references(),
+        before.certificates());
   }
 
   @Override
   public Plan plan(ClusterSpec spec, GrowthFindings found) {
-    return Planner.plan(spec, found.state(), found.models(), scope, found.references());
+    return ReturningNodes.before(
+        Planner.plan(spec, found.state(), found.models(), scope, found.references()),
+        spec,
+        found.state(),
+        found.certificates());
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.observe.host.RemainsProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.recovery.Recovery;
@@ -82,8 +83,12 @@ public final class LostCluster implements AutoCloseable {
       survey = RemainsProbe.look(fleet, forks, etcd, core(spec), true);
     }
     Recovery recovery = Recovery.of(spec, survey);
-    return new Judged(
-        recovery, StepSurvey.admitted(recovery.plan(survey), fleet, forks), survey, outage);
+    Plan plan =
+        Recovery.despite(
+                CertificateProbe.ofFiles(fleet, List.copyOf(survey.read().keySet()), forks))
+            .map(Plan::refused)
+            .orElse(recovery.plan(survey));
+    return new Judged(recovery, StepSurvey.admitted(plan, fleet, forks), survey, outage);
   }
 
   ClusterSpec spec() {

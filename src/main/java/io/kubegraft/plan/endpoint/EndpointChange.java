@@ -1,6 +1,5 @@
 package io.kubegraft.plan.endpoint;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.Derived.OnHost;
@@ -340,16 +339,13 @@ public final class EndpointChange {
             .toList();
     List<Step> last = List.of();
     for (HostSpec host : hosts) {
-      List<String> asks =
-          EtcdEndpoints.server(host, state).map(ApiServer::etcdServers).orElse(List.of());
       last =
           List.of(
               steps
                   .in(Phase.API_SERVERS)
                   .add(
                       host.name(),
-                      new ControlPlaneAction.NameApiServer(
-                          host.nodeName(), asks.stream().sorted().toList(), name),
+                      new ControlPlaneAction.NameApiServer(host.nodeName(), name),
                       "clients that ask there refuse any other; the server is not restarted",
                       last));
     }

@@ -1,5 +1,7 @@
 package io.kubegraft.plan.etcd;
 
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
@@ -27,6 +29,20 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
 
   public static OutageAdvice of(ClusterSpec spec, Outage outage) {
     return new Reading(spec, outage).advice();
+  }
+
+  /// Expired certificates look like any other outage, and like a lost quorum.
+  public OutageAdvice with(CertificateSurvey certificates) {
+    List<String> expired = certificates.expired(use -> use.isVital() || use == CertificateUse.CA);
+    return expired.isEmpty()
+        ? this
+        : new OutageAdvice(
+            Code.CERTIFICATES_EXPIRED,
+            "the cluster can't be read, and its certificates have expired",
+            Stream.concat(expired.stream(), facts.stream()).toList(),
+            Next.kubegraft("certs")
+                .as("lists them all")
+                .then(Next.kubegraft("certs renew").as("brings the cluster back")));
   }
 
   public List<String> all() {

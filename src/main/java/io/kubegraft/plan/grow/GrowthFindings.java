@@ -1,14 +1,22 @@
 package io.kubegraft.plan.grow;
 
+import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Models;
+import java.util.TreeMap;
 
 /// What is known before hosts are added.
 ///
 /// @param state with the facts of the hosts that {@link HostsToRead} named
 /// @param references of hosts in service whose files were looked at
-public record GrowthFindings(ClusterState state, Models models, HostReferences references) {
+/// @param certificates of nodes that are not Ready
+public record GrowthFindings(
+    ClusterState state, Models models, HostReferences references, CertificateSurvey certificates) {
+  public GrowthFindings(ClusterState state, Models models, HostReferences references) {
+    this(state, models, references, new CertificateSurvey(0, new TreeMap<>(), new TreeMap<>()));
+  }
+
   public GrowthFindings(ClusterState state, Models models) {
     this(state, models, HostReferences.NONE);
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.recovery;
 
+import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
@@ -51,6 +52,19 @@ public record Recovery(
     found = List.copyOf(found);
     gone = List.copyOf(gone);
     notes = List.copyOf(notes);
+  }
+
+  /// Members whose certificates have expired can't reach each other, and have lost nothing.
+  public static Optional<Refusal> despite(CertificateSurvey certificates) {
+    List<String> expired = certificates.expired(use -> use.isVital() && use.isOfEtcd());
+    return expired.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                Code.CERTIFICATES_EXPIRED,
+                "etcd's certificates have expired, which looks like a lost quorum:"
+                    + Many.lines(expired),
+                Next.kubegraft("certs renew").as("brings all members back that are on")));
   }
 
   public static Recovery of(ClusterSpec spec, EtcdSurvey survey) {

@@ -35,6 +35,7 @@ public sealed interface Action
         Action.EnableService,
         Action.OwnName,
         Action.AddLocalProxy,
+        CertificateAction,
         ControlPlaneAction,
         EtcdAction,
         RecoveryAction,

@@ -151,14 +151,7 @@ public sealed interface ControlPlaneAction extends Action {
   }
 
   /// Gives an API server a certificate that names one address more. It takes that up as it runs.
-  ///
-  /// @param etcdServers client URLs that it asks, and goes on asking
-  record NameApiServer(String nodeName, List<String> etcdServers, String name)
-      implements ControlPlaneAction {
-    public NameApiServer {
-      etcdServers = List.copyOf(etcdServers);
-    }
-
+  record NameApiServer(String nodeName, String name) implements ControlPlaneAction {
     @Override
     public Handling handling() {
       return new Handling(

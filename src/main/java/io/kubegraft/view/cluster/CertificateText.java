@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// How long certificates last.
 final class CertificateText {
   /// Fewer days than these are worth a word.
-  private static final int SOON = 30;
+  static final int SOON = 30;
 
   private CertificateText() {}
 

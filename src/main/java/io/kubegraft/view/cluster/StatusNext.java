@@ -22,6 +22,10 @@ final class StatusNext {
 
   static Next of(StatusText.Status status) {
     List<Next> all = new ArrayList<>();
+    if (!CertificateText.endingSoon(status).isEmpty()) {
+      all.add(
+          Next.kubegraft("certs").as("lists all certificates").then(Next.kubegraft("certs renew")));
+    }
     alarm(status).forEach(all::add);
     members(status).limit(EACH).forEach(all::add);
     servers(status).limit(EACH).forEach(all::add);
@@ -43,7 +47,9 @@ final class StatusNext {
     } else if (!status.drifts().isEmpty() || !status.unfinished().isEmpty()) {
       all.add(Next.kubegraft("apply").as("puts right what is outdated or not finished"));
     } else if (!down.isEmpty()) {
-      all.add(Next.kubegraft("apply").as("starts kubelets that are stopped"));
+      all.add(
+          Next.kubegraft("apply")
+              .as("starts kubelets that are stopped, also for an expired certificate"));
     }
     down.stream()
         .limit(1)

@@ -3,6 +3,13 @@
 replaced=/var/lib/kubegraft/replaced
 # put NEW PLACE: with the owner and mode of the one that is there.
 put() {
+  stage "$1" "$2"
+  mv -f "$2.kubegraft" "$2"
+  label "$2"
+}
+
+# stage NEW PLACE: PLACE.kubegraft, ready for the rename.
+stage() {
   (umask 077 && cp "$1" "$2.kubegraft")
   if [ -e "$2" ]; then
     chown "$(stat -c %u:%g "$2")" "$2.kubegraft"
@@ -11,8 +18,6 @@ put() {
     chmod 0755 "$2.kubegraft"
   fi
   sync "$2.kubegraft" 2>/dev/null || sync
-  mv -f "$2.kubegraft" "$2"
-  label "$2"
 }
 # SELinux gives a new file its folder's label, and a service gets its rights from its program's.
 label() { if command -v restorecon >/dev/null 2>&1; then restorecon -F "$1"; fi; }

@@ -1,0 +1,118 @@
+package io.kubegraft.cluster;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The certificates of one host, and what a renewal needs there.
+///
+/// @param damaged files that a program is told to read, and that have no certificate
+/// @param started when the kubelet and the static pods began, by program, if they run
+/// @param unelected controllers that run without a lease
+/// @param mounts by the name of its manifest, the administrator's kubeconfig that a static pod has
+/// @param skew its clock minus ours, in seconds
+/// @param hostname as leases name their holder
+/// @param kubelet its version; empty without one
+/// @param freeKb on the fullest of the disks that have certificates
+public record HostCertificates(
+    List<HostCertificate> all,
+    List<String> damaged,
+    Map<String, Long> started,
+    Set<String> unelected,
+    Map<String, String> mounts,
+    long skew,
+    String hostname,
+    String kubelet,
+    boolean hasOpenssl,
+    long freeKb) {
+  /// New certificates begin twice as long ago.
+  public static final long MOST_SKEW = 300;
+
+  public HostCertificates {
+    all = List.copyOf(all);
+    damaged = List.copyOf(damaged);
+    started = Map.copyOf(started);
+    unelected = Set.copyOf(unelected);
+    mounts = Map.copyOf(mounts);
+  }
+
+  public Stream<HostCertificate> of(CertificateUse use) {
+    return all.stream().filter(it -> it.use() == use);
+  }
+
+  public boolean isControlPlane() {
+    return of(CertificateUse.APISERVER).findAny().isPresent();
+  }
+
+  /// A control plane, or a member of etcd.
+  public boolean isCore() {
+    return isControlPlane() || of(CertificateUse.ETCD_SERVER).findAny().isPresent();
+  }
+
+  public boolean isDown(long now) {
+    return all.stream().anyMatch(it -> it.use().isVital() && it.isOrWasInvalid(now));
+  }
+
+  /// The CA that has signed it; of two with the same key, the one that lasts longer.
+  public Optional<HostCertificate> issuerOf(HostCertificate certificate) {
+    return of(CertificateUse.CA)
+        .filter(ca -> certificate.issuer().equals(Optional.of(ca.publicKey())))
+        .max(Comparator.comparingLong(HostCertificate::ends));
+  }
+
+  /// A bundle may have a CA on which no certificate here depends.
+  public boolean isNeeded(HostCertificate certificate) {
+    return certificate.use() != CertificateUse.CA
+        || all.stream()
+            .anyMatch(it ->
+                it.use() != CertificateUse.CA && issuerOf(it).equals(Optional.of(certificate)));
+  }
+
+  /// As after `kubeadm certs renew` without a restart.
+  public boolean isNewerThanItsReader(HostCertificate certificate, long now) {
+    return certificate
+        .use()
+        .reader()
+        .map(started::get)
+        .filter(start -> start < issued(certificate, now))
+        .isPresent();
+  }
+
+  /// Older versions of kubeadm let a certificate begin with its CA, and end after a year.
+  private long issued(HostCertificate certificate, long now) {
+    long yearBefore = certificate.ends() - 365 * HostCertificate.DAY;
+    boolean withCa =
+        issuerOf(certificate).filter(ca -> ca.begins() == certificate.begins()).isPresent();
+    return withCa && yearBefore <= now ? yearBefore : certificate.begins();
+  }
+
+  /// Whether its API server and its member of etcd answer a handshake, as far as it has them.
+  public boolean serves() {
+    return Stream.concat(of(CertificateUse.APISERVER), of(CertificateUse.ETCD_SERVER))
+        .noneMatch(it -> it.shown().isEmpty());
+  }
+
+  /// Its name in the cluster, as its kubelet's certificate has it.
+  public Optional<String> node() {
+    return of(CertificateUse.KUBELET_CLIENT)
+        .map(HostCertificate::name)
+        .filter(name -> name.startsWith("system:node:"))
+        .map(name -> name.substring("system:node:".length()))
+        .findFirst();
+  }
+
+  /// How its clock differs from ours, if that is too much to judge or sign a certificate by.
+  public Optional<String> wrongClock() {
+    long off = Math.abs(skew);
+    String much =
+        off >= 2 * HostCertificate.DAY ? off / HostCertificate.DAY + " days" : off / 60 + " min";
+    return off <= MOST_SKEW
+        ? Optional.empty()
+        : Optional.of(
+            "its clock is %s %s that of this machine"
+                .formatted(much, skew > 0 ? "ahead of" : "behind"));
+  }
+}

@@ -1,0 +1,228 @@
+package io.kubegraft.graft.certificates;
+
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.graft.step.StaticPod;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.plan.step.CertificateAction.Batch;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The files of one batch on its host: new ones go in, and the old ones are deleted or come back.
+record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
+  /// In memory, and root's alone.
+  private static final String FOLDER = "/run/kubegraft-certificates";
+
+  /// systemd itself gives a service 90 seconds to stop.
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  private record Made(String folder, String encoded, String ca) {}
+
+  /// All are signed before the first file is touched.
+  void install(Progress progress) {
+    HostCertificates found = read();
+    found
+        .wrongClock()
+        .ifPresent(why -> {
+          throw new StepException(
+              Code.CERTIFICATE_CLOCK,
+              host.name() + ": " + why,
+              Next.on(host.name(), "timedatectl").thenApply());
+        });
+    try {
+      // A copy of admin.conf stays a copy.
+      Map<String, Made> byOld = new HashMap<>();
+      Map<HostCertificate, Made> all = new LinkedHashMap<>();
+      for (Item item : batch.items()) {
+        progress.at("signing " + item.path());
+        HostCertificate old = find(found, item);
+        String folder = FOLDER + "/" + all.size();
+        all.put(old, byOld.computeIfAbsent(old.encoded(), _ -> make(folder, item, old, found)));
+      }
+      progress.at("putting them in place");
+      all.forEach((old, made) ->
+          host.must(
+              script("install " + old.path())
+                  .arguments(
+                      List.of(
+                          made.folder(),
+                          old.path(),
+                          old.keyPath(),
+                          old.encoded(),
+                          made.encoded(),
+                          made.ca()))
+                  .then("install_pair \"$@\""),
+              LIMIT));
+    } finally {
+      host.run("rm -rf " + FOLDER, LIMIT);
+    }
+  }
+
+  private Made make(String folder, Item item, HostCertificate old, HostCertificates found) {
+    List<X509Certificate> chain = CertificateProbe.chain(old.encoded());
+    List<String> said =
+        host.must(
+                Script.of("make a key", "graft/certificates/new-key.sh")
+                    .with("folder", folder)
+                    .with("old", old.encoded())
+                    .with("key", old.keyPath())
+                    .arguments(
+                        Reissue.keyOptions(chain.getFirst())
+                            .orElseThrow(() -> failure(item, "its key is neither RSA nor ECDSA"))),
+                LIMIT)
+            .lines()
+            .toList();
+    if (said.size() != 2) {
+      throw failure(item, "openssl has made no key");
+    }
+    Optional<HostCertificate> ca =
+        item.signer()
+            .map(_ ->
+                found.issuerOf(old).orElseThrow(() -> failure(item, "its CA is not on this host")));
+    Instant now = Instant.now();
+    try {
+      X509Certificate next =
+          new Reissue(chain.getFirst(), said.getFirst(), said.getLast())
+              .signed(
+                  ca.map(it ->
+                      CertificateProbe.chain(it.encoded()).stream()
+                          .filter(one -> CertificateProbe.isSignedBy(chain.getFirst(), one))
+                          .findFirst()
+                          .orElseThrow()),
+                  now.minusSeconds(2 * HostCertificates.MOST_SKEW),
+                  now.plus(Duration.ofDays(item.days())),
+                  bytes ->
+                      item.signer()
+                          .map(signer -> sign(hosts.apply(signer.host()), signer.key(), bytes))
+                          .orElseGet(() -> sign(host, folder + "/new.key", bytes)));
+      StringBuilder pem = new StringBuilder(pem(next));
+      for (X509Certificate above : chain.subList(1, ca.isPresent() ? chain.size() : 1)) {
+        pem.append(pem(above));
+      }
+      return new Made(
+          folder,
+          base64(pem.toString().getBytes(StandardCharsets.US_ASCII)),
+          ca.map(HostCertificate::path).orElse(""));
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+      throw failure(item, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static byte[] sign(Host signer, String key, byte[] bytes) {
+    return Base64.getMimeDecoder()
+        .decode(
+            signer.must(
+                Script.of("sign a certificate")
+                    .with("key", key)
+                    .with("text", base64(bytes))
+                    .then(
+                        "echo \"$text\" | base64 -d | openssl dgst -sha256 -sign \"$key\" | base64 | grep ."),
+                LIMIT));
+  }
+
+  private static String pem(X509Certificate one) throws GeneralSecurityException {
+    return "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
+        .formatted(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(one.getEncoded()));
+  }
+
+  private static String base64(byte[] bytes) {
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  /// The kubelet last: it starts the others again.
+  void restart(Progress progress) {
+    for (String program : batch.restarts()) {
+      progress.at("restarting " + program);
+      if (program.equals(Batch.KUBELET)) {
+        host.must(
+            "systemctl reset-failed kubelet.service; systemctl restart kubelet.service", LIMIT);
+      } else {
+        new StaticPod(host, program).end();
+      }
+    }
+  }
+
+  HostCertificates read() {
+    return CertificateProbe.read(host, batch.items().stream().map(Item::path).toList());
+  }
+
+  void forgetOld(HostCertificates found) {
+    each(found, _ -> true, "forget");
+  }
+
+  /// Never to a certificate that has expired.
+  ///
+  /// @return whether any came back
+  boolean takeBack() {
+    HostCertificates found = read();
+    long now = Instant.now().getEpochSecond();
+    Predicate<HostCertificate> good = it -> it.replaces().filter(ends -> ends > now).isPresent();
+    return each(found, good, "take_back") && each(found, good, "forget");
+  }
+
+  private boolean each(HostCertificates found, Predicate<HostCertificate> which, String function) {
+    List<String> files =
+        batch.items().stream()
+            .flatMap(
+                item -> found.of(item.use()).filter(it -> it.path().equals(item.path())).limit(1))
+            .filter(which)
+            .flatMap(it -> Stream.of(it.path(), it.keyPath()))
+            .toList();
+    host.must(
+        script("see to the old certificates")
+            .arguments(files)
+            .then("while [ $# -gt 0 ]; do %s \"$1\" \"$2\"; shift 2; done".formatted(function)),
+        LIMIT);
+    return !files.isEmpty();
+  }
+
+  /// @return the first line of the answer of this host's API server to a client with it
+  String answerTo(HostCertificate client) {
+    return host.run(
+            script("ask the API server")
+                .arguments(List.of(FOLDER, client.keyPath(), client.encoded()))
+                .then("trap 'rm -rf \"$1\"' EXIT; accepted \"$@\""),
+            LIMIT)
+        .stdout()
+        .strip();
+  }
+
+  HostCertificate find(HostCertificates found, Item item) {
+    return found
+        .of(item.use())
+        .filter(it -> it.path().equals(item.path()))
+        .findFirst()
+        .orElseThrow(() -> failure(item, "it is no longer there"));
+  }
+
+  private static Script script(String title) {
+    return Script.of(title, "graft/certificates/files.sh");
+  }
+
+  private StepException failure(Item item, String why) {
+    return new StepException(
+        Code.CERTIFICATE_RENEWAL,
+        "%s: %s was not renewed: %s".formatted(host.name(), item.path(), why),
+        Next.kubegraft("certs").thenApply());
+  }
+}

@@ -1,0 +1,123 @@
+package io.kubegraft.graft.certificates;
+
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.plan.step.CertificateAction;
+import io.kubegraft.plan.step.CertificateAction.Batch;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Fleet;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
+import io.kubegraft.view.run.Progress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Renews certificates, as one step or as two: while a cluster is down, no proof can be had before
+/// other hosts have theirs.
+public final class CertificateRenewal implements Work {
+  /// A server looks at its files at least once a minute.
+  private static final Duration IN_TIME = Duration.ofMinutes(3);
+
+  /// A kubelet waits up to five minutes before it starts a pod again that has failed often.
+  private static final Duration AFTER_AN_OUTAGE = Duration.ofMinutes(6);
+
+  private final CertificateFiles files;
+  private final Optional<CertificateProof> proof;
+  private final boolean installs;
+
+  private CertificateRenewal(
+      CertificateFiles files, boolean installs, Optional<CertificateProof> proof) {
+    this.files = files;
+    this.installs = installs;
+    this.proof = proof;
+  }
+
+  public static Work workFor(Fleet fleet, Host host, CertificateAction action) {
+    Function<Batch, CertificateFiles> of = batch -> new CertificateFiles(fleet::host, host, batch);
+    return switch (action) {
+      case CertificateAction.Renew(Batch batch, List<String> through, _) ->
+          new CertificateRenewal(
+              of.apply(batch),
+              true,
+              Optional.of(new CertificateProof(of.apply(batch), through, IN_TIME)));
+      case CertificateAction.Install(Batch batch) ->
+          new CertificateRenewal(of.apply(batch), true, Optional.empty());
+      case CertificateAction.Prove(Batch batch, List<String> through) ->
+          new CertificateRenewal(
+              of.apply(batch),
+              false,
+              Optional.of(new CertificateProof(of.apply(batch), through, AFTER_AN_OUTAGE)));
+      case CertificateAction.RestartApiServer _ -> new LoopbackRenewal(host);
+    };
+  }
+
+  /// For a test, which does not wait for minutes.
+  static Work within(Duration limit, CertificateFiles files) {
+    return new CertificateRenewal(
+        files, true, Optional.of(new CertificateProof(files, List.of(), limit)));
+  }
+
+  @Override
+  public String act(Progress progress) {
+    boolean restarted = false;
+    try {
+      if (installs) {
+        files.install(progress);
+        restarted = true;
+        files.restart(progress);
+      }
+      if (proof.isPresent()) {
+        files.forgetOld(proof.get().await(progress));
+      }
+    } catch (StepException e) {
+      throw back(e, restarted, progress);
+    } catch (RemoteException e) {
+      // A lost connection says nothing of the files: the next run finds them unfinished.
+      throw e.kind() == RemoteException.Kind.COMMAND ? back(e, restarted, progress) : e;
+    }
+    return proof.isEmpty() ? "in place" : "in use";
+  }
+
+  private RuntimeException back(RuntimeException why, boolean restarted, Progress progress) {
+    if (!installs
+        || proof.isEmpty()
+        || Thread.currentThread().isInterrupted()
+        || !files.takeBack()) {
+      return why;
+    }
+    if (restarted) {
+      files.restart(progress);
+    }
+    return new StepException(
+        Code.CERTIFICATE_RENEWAL,
+        why.getMessage() + "\nThe old certificates were put back, unless they have expired.",
+        Next.on(files.host().name(), "crictl ps -a; journalctl -u kubelet -n 30").thenApply(),
+        why);
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    HostCertificates found = files.read();
+    for (CertificateAction.Item item : files.batch().items()) {
+      HostCertificate now = files.find(found, item);
+      if (!now.isOfKubegraftSince(0)
+          || !now.hasKey()
+          || now.replaces().isPresent() == proof.isPresent()) {
+        throw new StepException(
+            Code.CERTIFICATE_RENEWAL,
+            files.host().name() + ": something else has changed " + item.path() + " meanwhile",
+            Next.kubegraft("certs").thenApply());
+      }
+    }
+  }
+
+  @Override
+  public boolean onlyWaits() {
+    return !installs;
+  }
+}

@@ -1,0 +1,5 @@
+/// Signs certificates, puts them in place, and proves them. It needs hosts, and no live cluster.
+@NullMarked
+package io.kubegraft.graft.certificates;
+
+import org.jspecify.annotations.NullMarked;

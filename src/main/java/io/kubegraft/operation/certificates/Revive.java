@@ -1,0 +1,63 @@
+package io.kubegraft.operation.certificates;
+
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.certificates.RenewalRequest;
+import io.kubegraft.plan.certificates.Revival;
+import io.kubegraft.problem.Next;
+import io.kubegraft.session.Consent;
+import io.kubegraft.session.ExitCode;
+import io.kubegraft.session.OfflineRun;
+import io.kubegraft.view.plan.PlanJson;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.run.Views;
+import io.kubegraft.view.text.Terminal;
+import java.util.Optional;
+
+/// Brings back a cluster whose certificates have expired, by an {@link OfflineRun}.
+public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun run) {
+  /// Shows the plan.
+  public Plan plan() {
+    Plan plan = Revival.plan(hosts.spec(), hosts.survey(), wanted);
+    show(plan);
+    return plan;
+  }
+
+  /// @param yes whether the operator has agreed beforehand
+  /// @return the exit code
+  public int carryOut(boolean yes) {
+    OfflineRun.tryOutFolder();
+    CertificateSurvey found = hosts.survey();
+    Plan plan = Revival.plan(hosts.spec(), found, wanted);
+    if (run.output().format() == Views.Format.TEXT || plan.steps().isEmpty()) {
+      show(plan);
+    }
+    if (plan.steps().isEmpty()) {
+      return plan.refusals().isEmpty() ? ExitCode.FAILED : ExitCode.REFUSED;
+    }
+    new Consent(yes, run.output().format())
+        .ask("Type yes to apply: ", Next.applyWith("--yes").as("if the plan is what you want"));
+    return run.carryOut(
+        new OfflineRun.Confirmed(
+            hosts.spec(),
+            hosts.fleet(),
+            plan,
+            () -> Revival.plan(hosts.spec(), hosts.survey(), wanted),
+            found.controlPlanes(),
+            Optional.empty(),
+            Next.kubegraft("certs").as("shows whether more is due")));
+  }
+
+  private void show(Plan plan) {
+    run.output()
+        .print(format ->
+            switch (format) {
+              case TEXT ->
+                  PlanText.render(
+                      plan,
+                      Views.look(Terminal.Stream.OUT, System.getenv(), run.operator()),
+                      Optional.empty());
+              case JSON -> PlanJson.render(plan, run.operator(), Optional.empty());
+            });
+  }
+}

@@ -1,0 +1,336 @@
+package io.kubegraft.plan.certificates;
+
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.CertificateAction.Batch;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.CertificateAction.Signer;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Which certificates are renewed, who signs them, and what is said of those that can't be.
+final class DueCertificates {
+  /// One that can't be renewed and ends later than this is only worth a note.
+  private static final long URGENT = 30 * HostCertificate.DAY;
+
+  private static final long LEAST_KB = 1024;
+
+  private final CertificateSurvey found;
+  private final RenewalRequest wanted;
+  private final long now;
+  private final List<String> core;
+  private final Set<Refusal> refusals = new LinkedHashSet<>();
+  private final List<LeftOut> leftOut = new ArrayList<>();
+  private final Set<Note> notes = new LinkedHashSet<>();
+  private final Map<String, List<String>> notOurs = new TreeMap<>();
+
+  DueCertificates(CertificateSurvey found, RenewalRequest wanted) {
+    this.found = found;
+    this.wanted = wanted;
+    this.now = found.now();
+    this.core = found.hosts().keySet().stream().filter(host -> found.of(host).isCore()).toList();
+    found
+        .unread()
+        .forEach((host, why) ->
+            leaveOut(
+                host, why.code(), "its certificates can't be read: " + why.what(), why.next()));
+    clocks();
+  }
+
+  /// A clock that is ahead makes good certificates look expired, and would give new ones dates that
+  /// nobody else accepts.
+  private void clocks() {
+    List<String> wrong =
+        core.stream().filter(host -> found.of(host).wrongClock().isPresent()).toList();
+    if (wrong.isEmpty()) {
+      return;
+    }
+    refuse(
+        new Refusal(
+            Code.CERTIFICATE_CLOCK,
+            "nothing is signed while clocks differ, because a wrong clock looks like an expired certificate:"
+                + Many.lines(
+                    wrong.stream()
+                        .map(host -> host + ": " + found.of(host).wrongClock().orElseThrow())
+                        .toList()),
+            (wrong.size() == core.size()
+                    ? Next.here("date -u").as("must be right, too")
+                    : Next.none())
+                .then(Next.all(wrong.stream().limit(Many.LINES).map(DueCertificates::clockOf)))
+                .thenApply()));
+  }
+
+  private static Next clockOf(String host) {
+    return Next.on(host, "timedatectl").as("shows its time, and whether NTP sets it");
+  }
+
+  /// What is to be renewed on a host; nothing if the host is left out. Asked once for each.
+  List<Item> on(String host) {
+    HostCertificates has = found.of(host);
+    has.damaged()
+        .forEach(path ->
+            leaveOut(
+                host,
+                Code.CERTIFICATE_RENEWAL,
+                path + " is missing or has no certificate, so there is nothing to renew it from",
+                Next.on(host, "ls -l " + Shell.word(path) + "*").as("put a copy of it back")));
+    if (has.wrongClock().isPresent()) {
+      leaveOut(host, Code.CERTIFICATE_CLOCK, has.wrongClock().orElseThrow(), clockOf(host));
+      return List.of();
+    }
+    has.of(CertificateUse.CA)
+        .filter(ca ->
+            has.isCore() && has.isNeeded(ca) && ca.isDueWithin(wanted.within().orElse(0L), now))
+        .forEach(this::noteEnd);
+    List<HostCertificate> due =
+        has.all().stream()
+            .filter(it ->
+                it.use() != CertificateUse.CA && it.use() != CertificateUse.APISERVER_LOOPBACK)
+            .filter(it -> wanted.wants(it, now) || has.isNewerThanItsReader(it, now))
+            .toList();
+    return due.isEmpty() || !isFit(host)
+        ? List.of()
+        : due.stream().flatMap(it -> item(host, it).stream()).distinct().toList();
+  }
+
+  private boolean isFit(String host) {
+    HostCertificates has = found.of(host);
+    if (!has.hasOpenssl()) {
+      leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "it has no openssl to make keys with",
+          Next.words("install openssl on " + host));
+      return false;
+    }
+    if (has.freeKb() < LEAST_KB) {
+      leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "a disk with its certificates is full: " + has.freeKb() + " kB are free",
+          Next.on(host, "df -h /etc/kubernetes /var/lib/kubelet").as("free 1 MB"));
+      return false;
+    }
+    return true;
+  }
+
+  private Optional<Item> item(String host, HostCertificate it) {
+    Optional<HostCertificate> ca = found.of(host).issuerOf(it);
+    if (it.use() == CertificateUse.ADMIN_COPY && !it.path().startsWith("/root/")) {
+      notes.add(
+          new Note(
+              "%s on %s belongs to a user, and is not renewed. It works until %s"
+                  .formatted(it.path(), host, HostCertificate.time(it.ends())),
+              List.of(),
+              Next.on(host, "cp /etc/kubernetes/admin.conf " + Shell.word(it.path()))
+                  .as("afterwards, if that file has nothing else")));
+      return Optional.empty();
+    }
+    if (it.use() == CertificateUse.KUBELET_SERVING && it.rotates()) {
+      notes.add(
+          new Note(
+              "a kubelet's serving certificate is overdue: it gets the next one when its request is approved",
+              List.of(),
+              Next.kubectl("get csr")));
+      return Optional.empty();
+    }
+    if (ca.isEmpty() && !it.isKubeletsOwn()) {
+      return cannot(host, it, "no CA on this host has signed it");
+    }
+    if (!it.hasKey()) {
+      leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "%s does not have the key of %s, so nothing shows that this certificate is the host's own"
+              .formatted(it.keyPath(), it.path()),
+          Next.on(host, "ls -l " + Shell.word(it.keyPath()) + "*")
+              .as("put the key back that belongs to it"));
+      return Optional.empty();
+    }
+    if (ca.isEmpty()) {
+      return Optional.of(new Item(it.use(), it.path(), Optional.empty(), wanted.daysOf(it, now)));
+    }
+    if (!ca.get().isValid(now)) {
+      return expiredCa(host, ca.get());
+    }
+    Optional<Signer> signer = signer(host, ca.get());
+    if (signer.isEmpty()) {
+      return cannot(host, it, "no host that answers has the key of its CA");
+    }
+    noteLater(it, ca.get());
+    return Optional.of(new Item(it.use(), it.path(), signer, wanted.daysOf(it, now)));
+  }
+
+  private Optional<Item> expiredCa(String host, HostCertificate ca) {
+    String what =
+        "the CA in %s is valid only from %s to %s, so nothing that it signs is accepted"
+            .formatted(
+                ca.path(), HostCertificate.time(ca.begins()), HostCertificate.time(ca.ends()));
+    Next next =
+        Next.words(
+                "give the CA a new certificate with the same key, on every host and in every kubeconfig")
+            .thenApply();
+    if (core.contains(host)) {
+      refuse(new Refusal(Code.CERTIFICATE_RENEWAL, what, next));
+    } else {
+      leaveOut(host, Code.CERTIFICATE_RENEWAL, what, next);
+    }
+    return Optional.empty();
+  }
+
+  /// The host itself if it can, else the first by name.
+  private Optional<Signer> signer(String host, HostCertificate ca) {
+    return Stream.concat(Stream.of(host), core.stream())
+        .flatMap(name ->
+            found
+                .of(name)
+                .of(CertificateUse.CA)
+                .filter(it -> it.hasKey() && it.publicKey().equals(ca.publicKey()))
+                .map(it -> new Signer(name, it.keyPath())))
+        .findFirst();
+  }
+
+  private Optional<Item> cannot(String host, HostCertificate it, String why) {
+    if (it.isDueWithin(wanted.within().orElse(URGENT), now)) {
+      leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "%s ends %s and can't be renewed: %s"
+              .formatted(it.path(), HostCertificate.time(it.stops()), why),
+          Next.words("have it renewed where it was issued"));
+    } else {
+      notOurs.computeIfAbsent(why, _ -> new ArrayList<>()).add(it.path() + " on " + host);
+    }
+    return Optional.empty();
+  }
+
+  /// What hurts later, though this one is renewed.
+  private void noteLater(HostCertificate it, HostCertificate ca) {
+    if (RenewalRequest.isOfKubespraysEtcd(it)) {
+      notes.add(
+          new Note(
+              "Kubespray's next run makes etcd's certificates anew. With force_etcd_cert_refresh=false it may bring the old ones back, from the first etcd host"));
+    } else if (ca.ends() < now + wanted.daysOf(it, now) * HostCertificate.DAY) {
+      noteEnd(ca);
+    }
+    if (it.use() == CertificateUse.APISERVER_KUBELET_CLIENT) {
+      notes.add(
+          new Note(
+              "within five minutes each API server closes its connections to kubelets once: a kubectl exec, logs or port-forward that runs then must be started again"));
+    }
+    if (it.use() == CertificateUse.ADMIN) {
+      notes.add(
+          new Note(
+              "copies of admin.conf on other machines, such as Kubespray's artifacts/admin.conf, keep"
+                  + " their old date. Copy them anew afterwards"));
+    }
+  }
+
+  private void noteEnd(HostCertificate ca) {
+    notes.add(
+        new Note(
+            "the CA %s ends %s. What it has signed stops working then, whatever its own date"
+                .formatted(ca.name(), HostCertificate.time(ca.ends()))));
+  }
+
+  /// These with the programs that read them only when they start.
+  Batch batch(String host, List<Item> items) {
+    List<String> restarts = new ArrayList<>();
+    items.forEach(item -> item.use().reader().ifPresent(restarts::add));
+    new TreeMap<>(found.of(host).mounts())
+        .forEach((pod, path) -> {
+          if (items.stream().noneMatch(item -> item.path().equals(path))) {
+            return;
+          }
+          if (pod.equals("kube-vip")) {
+            restarts.add(pod);
+          } else {
+            notes.add(
+                new Note(
+                    "the static pod %s on %s has %s as it was at its start. Restart it afterwards"
+                        .formatted(pod, host, path)));
+          }
+        });
+    if (items.stream()
+        .map(Item::use)
+        .anyMatch(
+            use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
+      restarts.add(Batch.KUBELET);
+    }
+    return new Batch(items, restarts);
+  }
+
+  boolean isLoopbackDue(String host) {
+    return found
+        .of(host)
+        .of(CertificateUse.APISERVER_LOOPBACK)
+        .anyMatch(it -> wanted.wants(it, now));
+  }
+
+  /// Of the one among these that ends first.
+  String why(String host, Batch batch) {
+    Set<String> paths = batch.items().stream().map(Item::path).collect(Collectors.toSet());
+    List<HostCertificate> old =
+        found.of(host).all().stream().filter(it -> paths.contains(it.path())).toList();
+    if (old.stream().anyMatch(it -> it.replaces().isPresent())) {
+      return "an earlier run has not finished this";
+    }
+    return old.stream()
+        .min(Comparator.comparingLong(HostCertificate::stops))
+        .map(first ->
+            first.begins() > now
+                ? "not valid before " + HostCertificate.time(first.begins())
+                : (first.isValid(now) ? "valid until " : "expired ")
+                    + HostCertificate.time(first.stops()))
+        .orElse("it has failed for an expired certificate");
+  }
+
+  void refuse(Refusal refusal) {
+    refusals.add(refusal);
+  }
+
+  void leaveOut(String host, Code code, String what, Next next) {
+    LeftOut one = new LeftOut(host, code, what, next.thenApply());
+    if (leftOut.isEmpty() || !leftOut.getLast().equals(one)) {
+      leftOut.add(one);
+    }
+  }
+
+  void note(Note note) {
+    notes.add(note);
+  }
+
+  Plan plan(ClusterSpec spec, StepList steps) {
+    if (!refusals.isEmpty()) {
+      return new Plan(List.of(), List.copyOf(refusals), List.of(), List.of(), new TreeSet<>());
+    }
+    notOurs.forEach((why, places) ->
+        notes.add(new Note("not renewed, because " + why + ": " + Many.names(places))));
+    Set<String> opens =
+        steps.all().stream()
+            .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
+            .collect(Collectors.toSet());
+    return new Plan(steps.all(), List.of(), leftOut, List.copyOf(notes), spec.withJumps(opens));
+  }
+}

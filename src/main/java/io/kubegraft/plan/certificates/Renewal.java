@@ -1,0 +1,266 @@
+package io.kubegraft.plan.certificates;
+
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.controlplane.ApiSoundness;
+import io.kubegraft.plan.controlplane.EtcdEndpoints;
+import io.kubegraft.plan.role.Newcomers;
+import io.kubegraft.plan.step.CertificateAction;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.release.Minor;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Renews the certificates of a cluster that works: control planes and members of etcd one after
+/// the other, workers side by side.
+public final class Renewal {
+  /// @param leaders host names of those whose controller manager or scheduler has the lease
+  public record Found(ClusterState state, CertificateSurvey certificates, Set<String> leaders) {}
+
+  private final ClusterSpec spec;
+  private final Found found;
+  private final ClusterState state;
+  private final CertificateSurvey survey;
+  private final DueCertificates due;
+  private final StepList steps = new StepList();
+  private final RenewalSteps renewing;
+
+  /// The latest step on a control plane or member.
+  private List<Step> last = List.of();
+
+  private Renewal(ClusterSpec spec, Found found, RenewalRequest wanted) {
+    this.spec = spec;
+    this.found = found;
+    this.state = found.state();
+    this.survey = found.certificates();
+    this.due = new DueCertificates(survey, wanted);
+    this.renewing = new RenewalSteps(survey, due, steps, List.of(state.api().coordinator()));
+  }
+
+  public static Plan plan(ClusterSpec spec, Found found, RenewalRequest wanted) {
+    return new Renewal(spec, found, wanted).plan(wanted.names());
+  }
+
+  /// Only what has expired on these nodes.
+  static Plan ofKubelets(
+      ClusterSpec spec, ClusterState state, CertificateSurvey survey, List<String> hosts) {
+    Renewal renewal = new Renewal(spec, new Found(state, survey, Set.of()), RenewalRequest.EXPIRED);
+    for (String host : hosts) {
+      if (survey.of(host).isCore()) {
+        renewal.due.leaveOut(
+            host,
+            Code.CERTIFICATES_EXPIRED,
+            "its kubelet's certificate has expired",
+            Next.kubegraft("certs renew"));
+      } else {
+        renewal.worker(host);
+      }
+    }
+    return renewal.due.plan(spec, renewal.steps);
+  }
+
+  private Plan plan(List<String> names) {
+    new ApiSoundness(spec, state, List.of()).always().ifPresent(due::refuse);
+    if (survey.needsRevival()) {
+      due.refuse(
+          new Refusal(
+              Code.CERTIFICATES_EXPIRED,
+              "certificates of a control plane or of etcd have expired: that needs another plan",
+              Next.kubegraft("certs renew")));
+    }
+    // The holder of a lease last: so the lease changes hands only once.
+    List<String> hosts =
+        survey.hosts().keySet().stream()
+            .sorted(
+                Comparator.comparing(host -> found.leaders().contains(survey.of(host).hostname())))
+            .toList();
+    hosts.stream().filter(host -> survey.of(host).isCore()).forEach(this::core);
+    hosts.stream().filter(due::isLoopbackDue).forEach(this::loopback);
+    names.forEach(this::name);
+    configuration(names);
+    hosts.stream().filter(host -> !survey.of(host).isCore()).forEach(this::worker);
+    strangers();
+    if (steps.all().isEmpty()) {
+      due.note(
+          new Note(
+              "nothing is renewed now. This lists when each certificate ends:",
+              List.of(),
+              Next.kubegraft("certs")));
+    }
+    return due.plan(spec, steps);
+  }
+
+  /// Nothing could be proven on a host whose servers are down, and it must hold up no other.
+  private void core(String host) {
+    List<Item> items = due.on(host);
+    Optional<String> node = survey.of(host).node();
+    boolean unready =
+        state.api().servers().stream()
+            .anyMatch(
+                server -> node.equals(Optional.of(server.node())) && !server.ready().isHealthy());
+    if (!items.isEmpty() && (unready || !survey.of(host).serves())) {
+      due.leaveOut(
+          host,
+          Code.API_NOT_READY,
+          "its API server or its member of etcd is down, so new certificates could not be proven",
+          Next.kubegraft("status"));
+    } else {
+      last = renewing.core(host, items, last);
+    }
+  }
+
+  private void worker(String host) {
+    List<Item> items = due.on(host);
+    if (!items.isEmpty() && mayReturn(host)) {
+      renewing.worker(host, items, List.of());
+    }
+  }
+
+  /// With a new certificate its kubelet would register, whatever has happened since.
+  private boolean mayReturn(String host) {
+    HostCertificates has = survey.of(host);
+    if (has.node().filter(node -> state.node(node).isEmpty()).isPresent()) {
+      due.leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "it is no node of this cluster any more, so its certificates are not renewed",
+          Next.edit("the inventory", "take " + host + " out, or install it anew"));
+      return false;
+    }
+    int behind =
+        Minor.in(state.api().version())
+            .flatMap(api -> Minor.in(has.kubelet()).map(api::aheadOf))
+            .orElse(0);
+    if (behind > Minor.SKEW && has.isDown(survey.now())) {
+      due.leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "its kubelet %s is too old to come back to Kubernetes %s"
+              .formatted(has.kubelet(), state.api().version()),
+          Next.kubegraft("remove " + host).as("then add it again"));
+      return false;
+    }
+    return true;
+  }
+
+  private void loopback(String host) {
+    Optional<String> sick =
+        state.api().servers().stream()
+            .filter(server -> !server.ready().isHealthy())
+            .map(server -> "the API server on " + server.node() + " is " + server.ready().inWords())
+            .findFirst();
+    String ends =
+        survey
+            .of(host)
+            .of(CertificateUse.APISERVER_LOOPBACK)
+            .map(it -> "the certificate in its memory ends " + HostCertificate.time(it.ends()))
+            .findFirst()
+            .orElseThrow();
+    if (sick.isPresent()) {
+      due.leaveOut(
+          host,
+          Code.API_NOT_READY,
+          "its API server must restart, because %s. It is not restarted while %s"
+              .formatted(ends, sick.get()),
+          Next.kubegraft("status"));
+      return;
+    }
+    if (state.api().servers().size() == 1) {
+      due.note(
+          new Note(
+              "there is only one API server: the API is away for some seconds while it restarts"));
+    }
+    last =
+        List.of(
+            steps
+                .in(Phase.CERTIFICATES)
+                .add(
+                    host,
+                    new CertificateAction.RestartApiServer(),
+                    new Disruption.Restarts("kube-apiserver", host),
+                    ends + "; it makes a new one only at a start",
+                    last));
+  }
+
+  private void name(String name) {
+    for (HostSpec host : Newcomers.liveControlPlanes(spec, state)) {
+      boolean lacks =
+          Optional.ofNullable(survey.hosts().get(host.name())).stream()
+              .flatMap(has -> has.of(CertificateUse.APISERVER))
+              .anyMatch(it -> !EtcdEndpoints.lacking(List.of(name), it.altNames()).isEmpty());
+      if (lacks) {
+        last =
+            List.of(
+                steps
+                    .in(Phase.CERTIFICATES)
+                    .add(
+                        host.name(),
+                        new ControlPlaneAction.NameApiServer(host.nodeName(), name),
+                        "the server is not restarted",
+                        last));
+      }
+    }
+  }
+
+  private void configuration(List<String> names) {
+    List<String> lacking = EtcdEndpoints.lacking(names, state.settings().certSans());
+    if (lacking.isEmpty()) {
+      return;
+    }
+    steps
+        .in(Phase.CERTIFICATES)
+        .add(
+            state.api().coordinator(),
+            new ControlPlaneAction.KubeadmConfig(
+                state.settings().etcdEndpoints().stream().sorted().toList(),
+                lacking,
+                List.of(),
+                Optional.empty()),
+            "kubeadm gives these names to every control plane that joins",
+            last);
+    due.note(
+        new Note(
+            "If Kubespray manages this cluster, it takes the names from its inventory. Add them to"
+                + " this list in group_vars/k8s_cluster/k8s-cluster.yml:",
+            Stream.concat(
+                    Stream.of("supplementary_addresses_in_ssl_keys:"),
+                    names.stream().map(name -> "  - \"" + name + "\""))
+                .toList()));
+  }
+
+  private void strangers() {
+    Set<String> known = new HashSet<>(spec.nodeNames().values());
+    List<String> others =
+        state.nodes().stream()
+            .map(it -> it.name())
+            .filter(name -> !known.contains(name))
+            .sorted()
+            .toList();
+    if (!others.isEmpty()) {
+      due.note(
+          new Note(
+              "not in the inventory, so their certificates stay as they are: "
+                  + Many.names(others)));
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package io.kubegraft.plan.step;
+
+import static io.kubegraft.plan.step.Handling.Guarded.BY_THE_COORDINATOR;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS_WITH_PATIENCE;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE;
+import static io.kubegraft.plan.step.Handling.Lane.OPEN;
+import static io.kubegraft.plan.step.Handling.Lane.PROXIES;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.problem.Code;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What a step does to certificates. Each needs hosts alone: there may be no API to ask.
+public sealed interface CertificateAction extends Action {
+  /// A certificate that is made anew, with a new key and the names that it has.
+  ///
+  /// @param signer empty for one that signs itself
+  /// @param days for which it is valid
+  record Item(CertificateUse use, String path, Optional<Signer> signer, long days) {}
+
+  /// @param key path of the CA's key there
+  record Signer(String host, String key) {}
+
+  /// What is renewed together on one host.
+  ///
+  /// @param restarts static pods, and `kubelet`
+  record Batch(List<Item> items, List<String> restarts) {
+    public static final String KUBELET = "kubelet";
+
+    public Batch {
+      items = List.copyOf(items);
+      restarts = List.copyOf(restarts);
+    }
+
+    public boolean has(CertificateUse use) {
+      return items.stream().anyMatch(item -> item.use() == use);
+    }
+
+    public boolean isEmpty() {
+      return items.isEmpty() && restarts.isEmpty();
+    }
+
+    public Disruption disruption(String host) {
+      return restarts.isEmpty()
+          ? Disruption.none()
+          : new Disruption.Restarts(String.join(" and ", restarts), host);
+    }
+
+    private String headline() {
+      return Stream.concat(
+              Stream.of(items.size())
+                  .filter(count -> count > 0)
+                  .map(count -> "renew " + count + (count == 1 ? " certificate" : " certificates")),
+              restarts.stream().map(program -> "restart " + program))
+          .collect(Collectors.joining(", "));
+    }
+
+    private List<String> details() {
+      return items.stream().map(item -> item.path() + ", for " + item.days() + " days").toList();
+    }
+
+    private String inWords() {
+      return headline() + (items.isEmpty() ? "" : ": " + String.join("; ", details()));
+    }
+
+    private List<PlannedFile> writes() {
+      return items.stream()
+          .map(item -> new PlannedFile(item.path(), "kubegraft", "with a key made on the host", 0))
+          .toList();
+    }
+
+    private Stream<String> signers() {
+      return items.stream().flatMap(item -> item.signer().stream()).map(Signer::host).distinct();
+    }
+  }
+
+  /// Installs and proves them. What is not proven is taken back.
+  ///
+  /// @param through control planes, of which any one tells of leases
+  /// @param core whether its host is a control plane or a member of etcd
+  record Renew(Batch batch, List<String> through, boolean core) implements CertificateAction {
+    public Renew {
+      through = List.copyOf(through);
+    }
+
+    /// After a host that could not be revived.
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
+    /// No server restarts, so another one that is down is no reason to let these expire.
+    @Override
+    public Handling handling() {
+      boolean quiet = !core && batch.restarts().isEmpty();
+      return new Handling(
+          "renew",
+          quiet ? OPEN : PROXIES,
+          quiet ? IF_IT_DISRUPTS : BY_THE_COORDINATOR,
+          core ? WITH_WATCH : WITHOUT_WATCH,
+          CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return batch.inWords();
+    }
+
+    @Override
+    public String headline() {
+      return batch.headline();
+    }
+
+    @Override
+    public List<String> details() {
+      return batch.details();
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return batch.writes();
+    }
+
+    @Override
+    public List<String> others() {
+      return Stream.concat(batch.signers(), through.stream()).distinct().toList();
+    }
+  }
+
+  /// For a new loopback certificate.
+  record RestartApiServer() implements CertificateAction {
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "loopback", ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "restart kube-apiserver";
+    }
+  }
+
+  /// Of a cluster that is down. Other hosts give the order only: one that fails keeps none down.
+  sealed interface Reviving extends CertificateAction {
+    @Override
+    default boolean setsAside(Code failure) {
+      return true;
+    }
+
+    @Override
+    default boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+  }
+
+  /// Installs them, and waits for nothing.
+  record Install(Batch batch) implements Reviving {
+    @Override
+    public Handling handling() {
+      return new Handling("revive", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return batch.inWords();
+    }
+
+    @Override
+    public String headline() {
+      return batch.headline();
+    }
+
+    @Override
+    public List<String> details() {
+      return batch.details();
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return batch.writes();
+    }
+
+    @Override
+    public List<String> others() {
+      return batch.signers().toList();
+    }
+  }
+
+  /// Waits until what was installed is in use, and deletes the old files.
+  ///
+  /// @param through control planes, of which any one tells of leases
+  record Prove(Batch batch, List<String> through) implements Reviving {
+    public Prove {
+      through = List.copyOf(through);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("prove", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "wait until the new certificates work, then delete the old ones";
+    }
+
+    @Override
+    public List<String> others() {
+      return through;
+    }
+  }
+}

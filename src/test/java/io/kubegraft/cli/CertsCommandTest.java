@@ -1,0 +1,30 @@
+package io.kubegraft.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertsCommandTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          certs --expiring 30                         | expected a time such as 12h, 30d
+          certs --expiring 999999999y                 | of at most 100y
+          certs -o yaml                               | expected text, json or prometheus
+          certs renew --valid-for 1h                  | at least one day
+          certs renew --add-name https://a.example.org | is no DNS name and no address
+          certs renew --add-name a.example.org:6443   | is no DNS name and no address
+          certs renew --add-name 10.0.0.300           | is no DNS name and no address
+          certs renew --out plan.json                 | needs --plan
+          certs --expiring 30d renew                  | --expiring 30d
+          """)
+  void whatCannotBeMeantIsRefusedBeforeAnyHostIsContacted(String typed, String answer) {
+    Cli cli = Cli.run((typed + " -i examples/1-start.ini").split(" "));
+
+    assertThat(cli.exit()).isEqualTo(3);
+    assertThat(cli.complaint()).contains(answer);
+  }
+}
