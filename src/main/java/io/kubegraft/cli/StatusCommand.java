@@ -18,8 +18,8 @@ import io.kubegraft.view.text.Terminal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,11 +101,6 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
       return Map.of();
     }
     return SharedSurvey.files(
-        session.fleet(),
-        session.spec().hosts().stream()
-            .filter(host -> !host.roles().isEmpty())
-            .map(HostSpec::name)
-            .collect(Collectors.toSet()),
-        session.forks());
+        session.fleet(), Set.copyOf(session.spec().namesWithRole()), session.forks());
   }
 }

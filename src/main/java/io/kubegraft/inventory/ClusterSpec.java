@@ -90,6 +90,10 @@ public record ClusterSpec(
     return hosts.stream().filter(host -> host.is(role)).toList();
   }
 
+  public List<String> namesWithRole() {
+    return hosts.stream().filter(host -> !host.roles().isEmpty()).map(HostSpec::name).toList();
+  }
+
   /// Hosts that are listed and get nothing to do.
   public List<HostSpec> withoutRole() {
     return hosts.stream().filter(host -> host.roles().isEmpty()).toList();

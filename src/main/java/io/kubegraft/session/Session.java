@@ -81,7 +81,7 @@ public final class Session implements AutoCloseable {
     SshFleet fleet =
         ssh.fleet(
             inventory,
-            said.map(Session::withRole)
+            said.map(ClusterSpec::namesWithRole)
                 .orElseGet(() ->
                     inventory.hosts().stream().filter(it -> !unusable.containsKey(it)).toList()));
     inventory.sidesteps().forEach(note -> System.err.println("Note: " + note));
@@ -102,7 +102,7 @@ public final class Session implements AutoCloseable {
           connect.apply(planes, said.map(spec -> hostsOf(leaving, spec)).orElse(leaving));
       LiveSpec live = new LiveSpec(inventory, cluster, fleet, forks);
       ClusterSpec spec = said.map(live::ofKubesprays).orElseGet(live::ofOwnGroups);
-      requireLogins(withRole(spec), unusable);
+      requireLogins(spec.namesWithRole(), unusable);
       // Only now it is known who the control planes are, and which of them are to leave.
       List<String> real = names(spec, Role.CONTROL_PLANE);
       Set<String> last = hostsOf(leaving, spec);
@@ -146,13 +146,6 @@ public final class Session implements AutoCloseable {
         .filter(host -> names.contains(host.name()) || names.contains(host.nodeName()))
         .map(HostSpec::name)
         .collect(Collectors.toSet());
-  }
-
-  private static List<String> withRole(ClusterSpec spec) {
-    return spec.hosts().stream()
-        .filter(host -> !host.roles().isEmpty())
-        .map(HostSpec::name)
-        .toList();
   }
 
   private static List<String> names(ClusterSpec spec, Role role) {

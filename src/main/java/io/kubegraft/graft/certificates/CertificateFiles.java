@@ -183,8 +183,7 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
   private boolean each(HostCertificates found, Predicate<HostCertificate> which, String function) {
     List<String> files =
         batch.items().stream()
-            .flatMap(
-                item -> found.of(item.use()).filter(it -> it.path().equals(item.path())).limit(1))
+            .flatMap(item -> lookUp(found, item).stream())
             .filter(which)
             .flatMap(it -> Stream.of(it.path(), it.keyPath()))
             .toList();
@@ -208,11 +207,11 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
   }
 
   HostCertificate find(HostCertificates found, Item item) {
-    return found
-        .of(item.use())
-        .filter(it -> it.path().equals(item.path()))
-        .findFirst()
-        .orElseThrow(() -> failure(item, "it is no longer there"));
+    return lookUp(found, item).orElseThrow(() -> failure(item, "it is no longer there"));
+  }
+
+  private static Optional<HostCertificate> lookUp(HostCertificates found, Item item) {
+    return found.of(item.use()).filter(it -> it.path().equals(item.path())).findFirst();
   }
 
   private static Script script(String title) {

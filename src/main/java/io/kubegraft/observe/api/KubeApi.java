@@ -230,11 +230,11 @@ public final class KubeApi implements AutoCloseable {
         Optional.ofNullable(lease.getSpec().getRenewTime()).map(ZonedDateTime::toInstant));
   }
 
-  /// Its nodes, to be read and changed.
   public Leases leases() {
     return new Leases(atOnce);
   }
 
+  /// Its nodes, to be read and changed.
   public Nodes nodes() {
     return new Nodes(client, once, writes, patches);
   }

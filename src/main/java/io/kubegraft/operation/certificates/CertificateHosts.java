@@ -27,13 +27,13 @@ public record CertificateHosts(
   public static CertificateHosts of(Inventory inventory, HostLogins ssh) {
     if (!LiveRoles.areNeeded(inventory) || inventory.hosts().isEmpty()) {
       ClusterSpec spec = ClusterSpec.of(inventory);
-      return of(spec, withRole(spec), inventory, ssh);
+      return of(spec, spec.namesWithRole(), inventory, ssh);
     }
     try {
       Session session = Session.open(inventory, ssh);
       return new CertificateHosts(
           session.spec(),
-          withRole(session.spec()),
+          session.spec().namesWithRole(),
           session.fleet(),
           session.forks(),
           session::close);
@@ -60,13 +60,6 @@ public record CertificateHosts(
     SshFleet fleet = ssh.fleet(inventory, names);
     fleet.warmUp();
     return new CertificateHosts(spec, names, fleet, ssh.forks(), fleet::close);
-  }
-
-  static List<String> withRole(ClusterSpec spec) {
-    return spec.hosts().stream()
-        .filter(host -> !host.roles().isEmpty())
-        .map(HostSpec::name)
-        .toList();
   }
 
   public CertificateSurvey survey() {

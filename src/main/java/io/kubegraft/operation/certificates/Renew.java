@@ -19,8 +19,7 @@ public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
   public Renewal.Found survey(Session session) {
     return new Renewal.Found(
         session.cluster().read(),
-        CertificateProbe.survey(
-            session.fleet(), CertificateHosts.withRole(session.spec()), session.forks()),
+        CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks()),
         Stream.of(CertificateUse.values())
             .flatMap(use -> use.reader().stream())
             .flatMap(program -> session.cluster().api().leases().ofProgram(program).stream())

@@ -53,31 +53,42 @@ public sealed interface CertificateAction extends Action {
           : new Disruption.Restarts(String.join(" and ", restarts), host);
     }
 
-    private String headline() {
+    private Stream<String> signers() {
+      return items.stream().flatMap(item -> item.signer().stream()).map(Signer::host).distinct();
+    }
+  }
+
+  /// A step that puts a batch in place.
+  sealed interface Installing extends CertificateAction {
+    Batch batch();
+
+    @Override
+    default String headline() {
       return Stream.concat(
-              Stream.of(items.size())
+              Stream.of(batch().items().size())
                   .filter(count -> count > 0)
                   .map(count -> "renew " + count + (count == 1 ? " certificate" : " certificates")),
-              restarts.stream().map(program -> "restart " + program))
+              batch().restarts().stream().map(program -> "restart " + program))
           .collect(Collectors.joining(", "));
     }
 
-    private List<String> details() {
-      return items.stream().map(item -> item.path() + ", for " + item.days() + " days").toList();
-    }
-
-    private String inWords() {
-      return headline() + (items.isEmpty() ? "" : ": " + String.join("; ", details()));
-    }
-
-    private List<PlannedFile> writes() {
-      return items.stream()
-          .map(item -> new PlannedFile(item.path(), "kubegraft", "with a key made on the host", 0))
+    @Override
+    default List<String> details() {
+      return batch().items().stream()
+          .map(item -> item.path() + ", for " + item.days() + " days")
           .toList();
     }
 
-    private Stream<String> signers() {
-      return items.stream().flatMap(item -> item.signer().stream()).map(Signer::host).distinct();
+    @Override
+    default String inWords() {
+      return headline() + (batch().items().isEmpty() ? "" : ": " + String.join("; ", details()));
+    }
+
+    @Override
+    default List<PlannedFile> writes() {
+      return batch().items().stream()
+          .map(item -> new PlannedFile(item.path(), "kubegraft", "with a key made on the host", 0))
+          .toList();
     }
   }
 
@@ -85,7 +96,7 @@ public sealed interface CertificateAction extends Action {
   ///
   /// @param through control planes, of which any one tells of leases
   /// @param core whether its host is a control plane or a member of etcd
-  record Renew(Batch batch, List<String> through, boolean core) implements CertificateAction {
+  record Renew(Batch batch, List<String> through, boolean core) implements Installing {
     public Renew {
       through = List.copyOf(through);
     }
@@ -106,26 +117,6 @@ public sealed interface CertificateAction extends Action {
           quiet ? IF_IT_DISRUPTS : BY_THE_COORDINATOR,
           core ? WITH_WATCH : WITHOUT_WATCH,
           CHANGES_HOST);
-    }
-
-    @Override
-    public String inWords() {
-      return batch.inWords();
-    }
-
-    @Override
-    public String headline() {
-      return batch.headline();
-    }
-
-    @Override
-    public List<String> details() {
-      return batch.details();
-    }
-
-    @Override
-    public List<PlannedFile> writes() {
-      return batch.writes();
     }
 
     @Override
@@ -162,30 +153,10 @@ public sealed interface CertificateAction extends Action {
   }
 
   /// Installs them, and waits for nothing.
-  record Install(Batch batch) implements Reviving {
+  record Install(Batch batch) implements Installing, Reviving {
     @Override
     public Handling handling() {
       return new Handling("revive", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
-    }
-
-    @Override
-    public String inWords() {
-      return batch.inWords();
-    }
-
-    @Override
-    public String headline() {
-      return batch.headline();
-    }
-
-    @Override
-    public List<String> details() {
-      return batch.details();
-    }
-
-    @Override
-    public List<PlannedFile> writes() {
-      return batch.writes();
     }
 
     @Override
