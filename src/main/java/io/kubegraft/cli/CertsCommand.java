@@ -1,8 +1,11 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.operation.certificates.CertificateHosts;
+import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.ExitCode;
+import io.kubegraft.session.InputException;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.OutputFormat;
 import io.kubegraft.view.cluster.CertificateList;
@@ -12,8 +15,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /// `kubegraft certs`: every certificate, where it is, and when it ends.
@@ -24,7 +29,7 @@ import picocli.CommandLine.Option;
       "Reads over SSH, so it works while the API is down. Changes nothing."
     },
     mixinStandardHelpOptions = true,
-    subcommands = CertsRenewCommand.class,
+    subcommands = {CertsRenewCommand.class, CertsRotateCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:none has expired",
@@ -86,6 +91,20 @@ final class CertsCommand implements Callable<Integer>, InventoryCommand {
         return ExitCode.REFUSED;
       }
       return list.isExpiring() ? ExitCode.CHANGES : ExitCode.OK;
+    }
+  }
+
+  /// `certs --expiring 30d renew` must not renew everything.
+  static void refuseOptionsBefore(CommandSpec spec) {
+    var parent = spec.parent().commandLine().getParseResult();
+    if (!parent.matchedOptions().isEmpty()) {
+      List<String> words = CommandLineText.words(spec.commandLine().getParseResult(), _ -> true);
+      words.addAll(CommandLineText.options(parent, _ -> true));
+      throw new InputException(
+          "options belong behind `" + spec.name() + "`",
+          Next.here(
+              "kubegraft "
+                  + words.stream().map(CommandWords::shown).collect(Collectors.joining(" "))));
     }
   }
 

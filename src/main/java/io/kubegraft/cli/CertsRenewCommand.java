@@ -9,16 +9,17 @@ import io.kubegraft.operation.certificates.Revive;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.OfflineRun;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,6 +52,10 @@ import picocli.CommandLine.Spec;
       "  kubegraft certs renew -i inventory.ini",
       "  # From a timer",
       "  kubegraft certs renew -i inventory.ini --expiring 60d --yes",
+      "  # CAs that last ten more years, with the keys that they have",
+      "  kubegraft certs renew -i inventory.ini --extend-ca 10y",
+      "  # If the CA's key is elsewhere: once for the requests, and again for the answers",
+      "  kubegraft certs renew -i inventory.ini --requests requests",
       "  # One more name for the API",
       "  kubegraft certs renew -i inventory.ini --add-name api.example.org"
     })
@@ -80,6 +85,22 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
           "Add a DNS name or an address to the API servers' certificates. May be given several times. Renews nothing else that is still valid, unless --expiring is given, too.")
   private List<String> names = new ArrayList<>();
 
+  @Option(
+      names = "--extend-ca",
+      paramLabel = "TIME",
+      converter = Lifetime.class,
+      description =
+          "Make the CAs valid for this long from now, with the keys that they have. Restarts the pods that ask the API. Renews nothing else that is still valid, unless --expiring is given, too.")
+  private Optional<Long> caLife = Optional.empty();
+
+  @Option(
+      names = "--requests",
+      paramLabel = "FOLDER",
+      description =
+          "For a CA whose key is on no host: write requests (NAME.csr) there, and install the answers (NAME.crt) that lie there.")
+  private Optional<Path> requests = Optional.empty();
+
+  @Mixin private DrainOptions pods = new DrainOptions();
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -103,10 +124,22 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
       throw new InputException(
           "--valid-for must be at least one day", Next.kubegraft("certs renew --valid-for 90d"));
     }
+    if (caLife.filter(seconds -> seconds < 30 * HostCertificate.DAY).isPresent()) {
+      throw new InputException(
+          "--extend-ca must be at least 30 days", Next.kubegraft("certs renew --extend-ca 10y"));
+    }
+    if (requests.filter(folder -> Files.exists(folder) && !Files.isDirectory(folder)).isPresent()) {
+      throw new InputException(
+          "--requests takes a folder, and " + requests.get() + " is a file",
+          Next.kubegraft("certs renew --requests requests"));
+    }
     return new RenewalRequest(
         within,
         life.map(seconds -> seconds / HostCertificate.DAY),
-        names.stream().map(CertsRenewCommand::name).distinct().toList());
+        names.stream().map(CertsRenewCommand::name).distinct().toList(),
+        caLife.map(seconds ->
+            new RenewalRequest.LongerCas(seconds / HostCertificate.DAY, pods.eviction())),
+        requests.map(folder -> new RenewalRequest.Requests(folder.toString(), Map.of())));
   }
 
   private static String name(String typed) {
@@ -123,7 +156,7 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Integer call() {
-    refuseOptionsOfCerts();
+    CertsCommand.refuseOptionsBefore(spec);
     RenewalRequest wanted = wanted();
     doing.check();
     Inventory inventory = sources.read();
@@ -136,19 +169,5 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
       }
     }
     return doing.carryOut(output, run, this, spec);
-  }
-
-  /// `certs --expiring 30d renew` must not renew everything.
-  private void refuseOptionsOfCerts() {
-    var parent = spec.parent().commandLine().getParseResult();
-    if (!parent.matchedOptions().isEmpty()) {
-      List<String> words = CommandLineText.words(spec.commandLine().getParseResult(), _ -> true);
-      words.addAll(CommandLineText.options(parent, _ -> true));
-      throw new InputException(
-          "options belong behind `renew`",
-          Next.here(
-              "kubegraft "
-                  + words.stream().map(CommandWords::shown).collect(Collectors.joining(" "))));
-    }
   }
 }

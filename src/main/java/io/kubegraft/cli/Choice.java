@@ -17,7 +17,7 @@ abstract class Choice<E extends Enum<E>> implements ITypeConverter<E> {
   @Override
   public final E convert(String value) {
     return Arrays.stream(all)
-        .filter(each -> each.name().equalsIgnoreCase(value))
+        .filter(each -> word(each).equalsIgnoreCase(value))
         .findFirst()
         .orElseThrow(() -> refusal(value, words()));
   }
@@ -27,9 +27,12 @@ abstract class Choice<E extends Enum<E>> implements ITypeConverter<E> {
     return new TypeConversionException("found " + value + ", expected " + words);
   }
 
+  private String word(E one) {
+    return one.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
   private String words() {
-    List<String> words =
-        Arrays.stream(all).map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
+    List<String> words = Arrays.stream(all).map(this::word).toList();
     return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
   }
 }

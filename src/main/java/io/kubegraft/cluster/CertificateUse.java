@@ -65,6 +65,11 @@ public enum CertificateUse {
         || this == APISERVER_ETCD_CLIENT;
   }
 
+  /// Whether clients outside the cluster's hosts may check it.
+  public boolean isOfAServer() {
+    return this == APISERVER || this == ETCD_SERVER || this == ETCD_PEER;
+  }
+
   /// The static pod that reads it only when it starts.
   public Optional<String> reader() {
     if (this == CONTROLLER_MANAGER) {

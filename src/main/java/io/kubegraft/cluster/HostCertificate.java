@@ -80,6 +80,15 @@ public record HostCertificate(
     return use == CertificateUse.KUBELET_SERVING && issuer.isEmpty() && name.matches(".+@\\d+");
   }
 
+  public boolean isOfAUser() {
+    return use == CertificateUse.ADMIN_COPY && !path.startsWith("/root/");
+  }
+
+  /// Whether it is one of the two that a rotation keeps beside a CA's file.
+  public boolean isOfARotation() {
+    return path.matches(".*\\.kubegraft-(from|to)-[a-z-]+");
+  }
+
   public boolean isOfKubegraftSince(long then) {
     return serial.startsWith(OWN_SERIAL) && begins >= then;
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.cluster;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,8 @@ public record HostCertificates(
     String hostname,
     String kubelet,
     boolean hasOpenssl,
-    long freeKb) {
+    long freeKb,
+    HostTrust trust) {
   /// New certificates begin twice as long ago.
   public static final long MOST_SKEW = 300;
 
@@ -53,7 +55,40 @@ public record HostCertificates(
   }
 
   public boolean isDown(long now) {
-    return all.stream().anyMatch(it -> it.use().isVital() && it.isOrWasInvalid(now));
+    return all.stream().anyMatch(it -> it.use().isVital() && it.isOrWasInvalid(now))
+        || all.stream()
+            .filter(it -> it.use().isVital())
+            .anyMatch(it -> it.issuer().filter(ca -> hasExpired(ca, now)).isPresent());
+  }
+
+  /// Whether a program here may have a copy of this CA that has expired.
+  public boolean hasExpired(String ca, long now) {
+    return trust.marks().contains(HostTrust.expired(ca))
+        || trust.places().stream()
+            .filter(place -> !place.isSpare())
+            .anyMatch(place -> place.ends().getOrDefault(ca, now + 1) <= now);
+  }
+
+  /// The first of those that are this very certificate.
+  public HostCertificate original(HostCertificate certificate) {
+    return all.stream()
+        .filter(it ->
+            it.serial().equals(certificate.serial()) && it.encoded().equals(certificate.encoded()))
+        .filter(it -> it.equals(certificate) || certificate.use() == CertificateUse.ADMIN_COPY)
+        .findFirst()
+        .orElse(certificate);
+  }
+
+  /// The CA that a rotation keeps under a name with this end.
+  public Optional<HostCertificate> copy(String end) {
+    return of(CertificateUse.CA).filter(ca -> ca.path().endsWith(end)).findFirst();
+  }
+
+  /// The file of one of these CAs that has its key beside it.
+  public Optional<HostCertificate> signing(Collection<String> publicKeys) {
+    return of(CertificateUse.CA)
+        .filter(ca -> ca.hasKey() && !ca.isOfARotation() && publicKeys.contains(ca.publicKey()))
+        .findFirst();
   }
 
   /// The CA that has signed it; of two with the same key, the one that lasts longer.

@@ -1,6 +1,8 @@
 package io.kubegraft.graft;
 
 import io.kubegraft.graft.certificates.CertificateRenewal;
+import io.kubegraft.graft.certificates.ServerRestart;
+import io.kubegraft.graft.certificates.TrustWorks;
 import io.kubegraft.graft.controlplane.AddressRelease;
 import io.kubegraft.graft.controlplane.AddressSharing;
 import io.kubegraft.graft.controlplane.ApiServerUpdate;
@@ -35,6 +37,7 @@ import io.kubegraft.graft.etcd.InboundCheck;
 import io.kubegraft.graft.etcd.LearnerJoin;
 import io.kubegraft.graft.etcd.LearnerPromote;
 import io.kubegraft.graft.etcd.MemberCleaning;
+import io.kubegraft.graft.etcd.MemberReload;
 import io.kubegraft.graft.etcd.MemberRemoval;
 import io.kubegraft.graft.etcd.MemberUpgrade;
 import io.kubegraft.graft.etcd.StackedMember;
@@ -87,6 +90,7 @@ import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
@@ -165,6 +169,19 @@ public final class WorkFactory {
       case Action.EnableService service -> new ServiceStart(host, service);
       case RecoveryAction recovery -> OfflineWorkFactory.workFor(host, recovery);
       case CertificateAction certificates -> CertificateRenewal.workFor(fleet, host, certificates);
+      case TrustAction trust ->
+          new TrustWorks(
+                  fleet,
+                  cluster,
+                  host,
+                  new ServerRestart(
+                      host,
+                      () ->
+                          HealthGate.ofAll(
+                              new LiveControlPlanes(cluster, down),
+                              "around a restart on " + host.name()),
+                      new MemberReload(host, cluster.etcd())::restart))
+              .workFor(trust);
       case RemovalAction removal -> removalWork(host, removal);
       case EtcdAction etcd -> etcdWork(host, etcd);
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);

@@ -485,6 +485,10 @@ public enum Code {
       Group.STEPS,
       "A certificate can't be renewed",
       "A renewal needs the old certificate and its key, openssl on the host, and a valid CA whose key is on a control plane or an etcd host. Until a new certificate is proven, the old file lies beside it, with `.kubegraft-old` at the end of its name."),
+  ROTATION(
+      Group.STEPS,
+      "A rotation can't begin or go on, or is in the way",
+      "A CA or a key is replaced in three rounds: all trust both, all use one, the other is dropped. No round begins before the last one is finished everywhere. Until the end hosts differ in what they trust, so none is added or upgraded. The ConfigMap `kube-system/kubegraft-rotate-…` says how far it is."),
   ETCD_CERTIFICATES(
       Group.STEPS,
       "etcd certificates are missing or wrong",

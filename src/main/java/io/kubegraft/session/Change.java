@@ -159,9 +159,11 @@ public final class Change {
         watch.ifPresent(Watch::close);
       }
       Next goesOn =
-          result.outcome() == Event.Outcome.STOPPED
-              ? operation.stops().goesOn().apply(plan)
-              : Next.apply();
+          switch (result.outcome()) {
+            case DONE -> operation.then(plan);
+            case STOPPED -> operation.stops().goesOn().apply(plan);
+            default -> Next.apply();
+          };
       return run.end(
           result, run.prove(session, result, watch.map(Watch::felt), goesOn), operator, lock::lost);
     }

@@ -36,6 +36,16 @@ public interface Operation<F> {
     return false;
   }
 
+  /// Whether it is safe while hosts differ in the CAs or keys that they trust.
+  default boolean goesOnDuringARotation() {
+    return false;
+  }
+
+  /// What is next when all steps of this plan are done.
+  default Next then(Plan plan) {
+    return Next.none();
+  }
+
   default Stops stops() {
     return Stops.NONE;
   }

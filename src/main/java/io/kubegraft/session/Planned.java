@@ -1,9 +1,12 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.problem.Code;
 import java.util.function.Supplier;
 
 /// A plan, the cluster that it was made for, and how it is made once more.
@@ -17,11 +20,27 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
         StepSurvey.admitted(
             operation.plan(session.spec(), found), session.fleet(), session.forks());
     LiveCluster cluster = session.cluster();
+    if (!plan.steps().isEmpty() && !operation.goesOnDuringARotation()) {
+      plan =
+          cluster.api().rotations().all().stream()
+              .filter(Rotation::isUnderWay)
+              .findFirst()
+              .map(Planned::refused)
+              .orElse(plan);
+    }
     return new Planned(
         TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
             .map(plan::with)
             .orElse(plan),
         operation.state(found),
         () -> of(operation, session, operation.surveyAgain(session, found)));
+  }
+
+  private static Plan refused(Rotation rotation) {
+    return Plan.refused(
+        new Refusal(
+            Code.ROTATION,
+            rotation.inWords() + ", and must be finished first",
+            rotation.goesOn().thenApply()));
   }
 }

@@ -38,13 +38,12 @@ final class Proving {
   }
 
   /// @param felt if the run touched control planes or etcd
-  Proof prove(RunLog log, Event.RunResult result, Optional<Availability> felt, Next goesOn) {
+  Proof prove(RunLog log, Event.RunResult result, Optional<Availability> felt, Next next) {
     Set<String> newNodes =
         result.grafted().stream()
             .flatMap(name -> session.spec().host(name).stream())
             .map(HostSpec::nodeName)
             .collect(Collectors.toSet());
-    Next next = result.outcome() == Event.Outcome.DONE ? Next.none() : goesOn;
     Optional<ControlPlaneProof> controlPlaneProof =
         felt.map(it -> controlPlaneProof(Optional.of(it)));
     return proof(log, result, newNodes, controlPlaneProof, next);

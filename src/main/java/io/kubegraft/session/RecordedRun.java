@@ -120,7 +120,7 @@ public final class RecordedRun implements AutoCloseable {
 
   /// Reads the cluster once more.
   ///
-  /// @param goesOn if something is left to do
+  /// @param goesOn what is next
   Proof prove(Session session, Event.RunResult result, Optional<Availability> felt, Next goesOn) {
     return new Proving(session).prove(log, result, felt, goesOn);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.model.ModelCluster.Member;
 import io.kubegraft.plan.certificates.Surveys;
@@ -19,6 +20,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -96,6 +98,18 @@ final class Effects {
       case Action.OwnName _ -> List.of(() -> host.ownName = true);
       case Action.AddLocalProxy proxy -> List.of(() -> host.upstreams = proxy.servers());
       case CertificateAction action -> ofCertificates(action);
+      case TrustAction.Spread spread -> spread(spread.cas());
+      case TrustAction.Publish _ when cluster.keyring == null ->
+          List.of(() -> cluster.clusterInfoCaEnds = ca().ends);
+      case TrustAction.RestartPods _ when cluster.keyring == null -> List.of(Effects::nothing);
+      case TrustAction action ->
+          cluster.keyring.changes(host.name, action).stream()
+              .<Runnable>map(change ->
+                  () -> {
+                    change.run();
+                    cluster.keyring.assertAllWorks();
+                  })
+              .toList();
       case EtcdAction action -> ofEtcd(action);
       case ControlPlaneAction action -> ofControlPlane(action);
       case RemovalAction action -> ofRemoval(action);
@@ -393,7 +407,31 @@ final class Effects {
       case CertificateAction.Renew renew ->
           Stream.concat(installed(renew.batch()), proven(renew.batch())).toList();
       case CertificateAction.RestartApiServer _ -> List.of(this::restartApiServer);
+      case CertificateAction.Extend extend ->
+          List.of(
+              this::markCa, () -> ca().ends = Surveys.NOW + extend.days() * HostCertificate.DAY);
+      case CertificateAction.Rescue rescue -> spread(rescue.cas());
+      case CertificateAction.Ask _ -> throw new AssertionError("a host has the CA's key");
     };
+  }
+
+  private Surveys.One ca() {
+    return cluster.certificates.on(host.name).of(CertificateUse.CA);
+  }
+
+  private void markCa() {
+    Set<String> marks = cluster.certificates.on(host.name).marks;
+    marks.add(HostTrust.extending("ca"));
+    if (ca().ends <= Surveys.NOW) {
+      marks.add(HostTrust.expired("ca"));
+    }
+  }
+
+  private List<Runnable> spread(List<CertificateAction.Longer> cas) {
+    return List.of(
+        this::markCa,
+        () -> ca().ends = cluster.certificates.on(cas.getFirst().host()).of(CertificateUse.CA).ends,
+        () -> cluster.certificates.on(host.name).marks.clear());
   }
 
   private Stream<Runnable> installed(CertificateAction.Batch batch) {

@@ -106,7 +106,7 @@ final class Laws {
     List<Step> away =
         plan.steps().stream()
             // It restarts only API servers that nobody can use.
-            .filter(step -> !(step.action() instanceof CertificateAction.Install))
+            .filter(step -> !(step.action() instanceof CertificateAction.Reviving))
             .filter(step ->
                 switch (step.disrupts()) {
                   case Disruption.ChangesMembership _, Disruption.Stops _ -> true;

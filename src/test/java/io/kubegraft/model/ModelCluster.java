@@ -6,6 +6,7 @@ import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.certificates.Keyring;
 import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.role.HostPort;
 import java.util.ArrayList;
@@ -58,7 +59,10 @@ final class ModelCluster {
   /// Whether pods of kube-proxy are being replaced.
   boolean rolling;
 
-  /// Of the hosts that a wish about them has named.
+  /// Of the hosts that a wish about them has named. Null unless something is rotated.
+  Keyring keyring;
+
+  long clusterInfoCaEnds;
   final Surveys certificates = new Surveys();
 
   /// One of etcd's list.

@@ -2,11 +2,14 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.model.Task.Planned;
 import io.kubegraft.plan.UpgradeWay;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,7 +54,14 @@ class ModelTest {
                 "upgrade",
                 Task::upgrade,
                 "etcd-v2-off new-etcd control-plane rollout new-coredns new-containerd new-kubelet uncordon check pause"),
-            operation("certs", Task::certs, "renew loopback revive prove"),
+            operation(
+                "certs",
+                Task::certs,
+                "renew loopback revive prove extend-ca revive-ca longer-ca publish-ca"),
+            operation(
+                "rotate",
+                Task::rotate,
+                "rotation new-key round trust use drop restart-pods rewrite rotated"),
             operation("recover", Task::recover, "stand-aside copy-data alone follow"))
         .filter(each ->
             ((Named<?>) each.get()[0])
@@ -102,15 +112,28 @@ class ModelTest {
     if (planned.isEmpty()) {
       return;
     }
-    for (int faults = random.nextInt(MOST_FAULTS + 1); faults > 0; faults--) {
-      withAFault(task, planned.orElseThrow(), random, log);
-      planned = Optional.of(accepted(task));
-    }
-    assertThat(run(task, planned.orElseThrow(), log).carryOut(random))
-        .as("a run without faults does all its steps")
-        .isTrue();
+    do {
+      for (int faults = random.nextInt(MOST_FAULTS + 1); faults > 0; faults--) {
+        withAFault(task, planned.orElseThrow(), random, log);
+        planned = Optional.of(accepted(task));
+      }
+      assertThat(run(task, planned.orElseThrow(), log).carryOut(random))
+          .as("a run without faults does all its steps")
+          .isTrue();
+      planned = planned.filter(ModelTest::stopsEarly).map(_ -> accepted(task));
+    } while (planned.isPresent());
     assertThat(accepted(task).plan().steps()).extracting(Step::id).as("the second plan").isEmpty();
     task.reached().run();
+  }
+
+  /// A rotation stops before its last round, and the revival of a CA before the pods.
+  private static boolean stopsEarly(Planned planned) {
+    return planned.plan().steps().stream()
+        .map(Step::action)
+        .anyMatch(action ->
+            action instanceof TrustAction.Gate gate
+                ? gate.stage() == Rotation.Stage.READY
+                : planned.state().isEmpty() && action instanceof CertificateAction);
   }
 
   private static Planned accepted(Task task) {

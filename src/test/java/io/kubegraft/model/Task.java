@@ -7,9 +7,13 @@ import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.operation.certificates.Renew;
+import io.kubegraft.operation.certificates.Rotate;
 import io.kubegraft.operation.endpoint.SetEndpoint;
 import io.kubegraft.operation.grow.Grow;
 import io.kubegraft.operation.remove.Remove;
@@ -17,9 +21,12 @@ import io.kubegraft.operation.replace.Replace;
 import io.kubegraft.operation.upgrade.UpgradeCluster;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.UpgradeWorld;
+import io.kubegraft.plan.certificates.Extension;
+import io.kubegraft.plan.certificates.Keyring;
 import io.kubegraft.plan.certificates.Renewal;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.plan.certificates.Revival;
+import io.kubegraft.plan.certificates.RotationRequest;
 import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.plan.role.RemovalRequest;
@@ -34,6 +41,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -263,6 +271,12 @@ record Task(
         certificates.on(host.name).expire();
       }
     }
+    boolean extend = random.nextInt(3) == 0;
+    cluster.clusterInfoCaEnds =
+        Surveys.NOW + (random.nextBoolean() ? -1 : 20) * HostCertificate.DAY;
+    certificates.hosts.values().stream()
+        .filter(_ -> extend)
+        .forEach(host -> host.of(CertificateUse.CA).ends = cluster.clusterInfoCaEnds);
     Supplier<CertificateSurvey> survey =
         () -> {
           certificates.off.clear();
@@ -272,14 +286,25 @@ record Task(
     // A revival leaves what has not expired to the next run.
     RenewalRequest wanted =
         new RenewalRequest(
-            Optional.of(HostCertificate.DAY).filter(_ -> expiredOfThree > 0),
+            Optional.of(HostCertificate.DAY).filter(_ -> expiredOfThree > 0 && !extend),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.of(new RenewalRequest.LongerCas(3650, EVICTION)).filter(_ -> extend),
+            Optional.empty());
     Task inTime =
         of(
             cluster,
             new Renew(wanted),
-            looks -> new Renewal.Found(looks.state(), survey.get(), Set.of("cp-0")),
+            looks ->
+                new Renewal.Found(
+                    looks.state(),
+                    survey.get(),
+                    Set.of("cp-0"),
+                    Optional.of(
+                        new Extension.Published(
+                            new HostTrust.Place("", "", Map.of("ca", cluster.clusterInfoCaEnds)),
+                            List.of())),
+                    Map.of()),
             () -> {
               assertThat(cluster.machines(host -> host.manifests)).allMatch(cluster::serves);
               assertThat(
@@ -287,7 +312,15 @@ record Task(
                   .allMatch(it ->
                       it.replaces().isEmpty()
                           && !it.isDueWithin(
-                              (expiredOfThree > 0 ? 1 : 300) * HostCertificate.DAY, Surveys.NOW));
+                              (expiredOfThree > 0 || extend ? 1 : 300) * HostCertificate.DAY,
+                              Surveys.NOW));
+              assertThat(certificates.hosts.values())
+                  .allMatch(host ->
+                      host.marks.isEmpty()
+                          && host.of(CertificateUse.CA).ends
+                              >= Surveys.NOW + 3000 * HostCertificate.DAY
+                          && (!extend
+                              || host.of(CertificateUse.CA).ends == cluster.clusterInfoCaEnds));
             });
     return new Task(
         cluster,
@@ -299,6 +332,44 @@ record Task(
                         Revival.plan(cluster.spec(), survey.get(), wanted), Optional.empty()))
                 : inTime.planner().get(),
         inTime.reached());
+  }
+
+  /// The operator may think again at any time before the last round, and finishes when that may be.
+  static Task rotate(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    Keyring keyring =
+        new Keyring(
+            List.of(Rotated.values()).get(random.nextInt(4)),
+            random.nextBoolean() ? "key" : "key1");
+    cluster.keyring = keyring;
+    cluster
+        .machines
+        .values()
+        .forEach(host -> keyring.add(host.name, host.registered, host.manifests, host.etcdData));
+    int[] turns = {random.nextInt(3)};
+    boolean[] back = {false};
+    boolean[] ending = {false};
+    Supplier<Optional<Planned>> planner =
+        () -> {
+          Optional<Rotation> begun = keyring.rotations.stream().findFirst();
+          if (begun.filter(Rotation::canTurn).isPresent() && turns[0] > 0 && random.nextBoolean()) {
+            turns[0]--;
+            back[0] = !back[0];
+          }
+          boolean finish =
+              begun
+                  .map(it -> it.back() == back[0] && !it.reached().isBefore(Rotation.Stage.READY))
+                  .orElse(ending[0]);
+          ending[0] |= finish;
+          keyring.off.clear();
+          cluster.machines(host -> !host.on).forEach(host -> keyring.off.add(host.name));
+          RotationRequest wanted =
+              new RotationRequest(keyring.what, back[0] && !finish, finish, Set.of(), EVICTION);
+          return of(cluster, new Rotate(wanted), looks -> keyring.found(looks.state()), () -> {})
+              .planner()
+              .get();
+        };
+    return new Task(cluster, Set.of(), planner, () -> keyring.assertOnly(back[0] ? "old" : "new"));
   }
 
   static Task recover(Random random) {

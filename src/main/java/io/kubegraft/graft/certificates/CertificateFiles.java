@@ -1,10 +1,12 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
@@ -13,12 +15,11 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The files of one batch on its host: new ones go in, and the old ones are deleted or come back.
-record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
+record CertificateFiles(
+    Function<String, Host> hosts, Host host, Batch batch, Optional<Succession> succession) {
+
+  /// In a rotation: one CA signs in the place of another.
+  ///
+  /// @param worker its node's name, if the host is one
+  record Succession(X509Certificate kept, X509Certificate dropped, Optional<String> worker) {}
+
   /// In memory, and root's alone.
   private static final String FOLDER = "/run/kubegraft-certificates";
 
@@ -37,6 +45,10 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private record Made(String folder, String encoded, String ca) {}
+
+  CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
+    this(hosts, host, batch, Optional.empty());
+  }
 
   /// All are signed before the first file is touched.
   void install(Progress progress) {
@@ -79,7 +91,40 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
   }
 
   private Made make(String folder, Item item, HostCertificate old, HostCertificates found) {
+    if (item.answer().isPresent()) {
+      host.must(
+          script("find the key of the request")
+              .arguments(List.of(folder, old.keyPath(), item.answer().get()))
+              .then("answered \"$@\""),
+          LIMIT);
+      return new Made(folder, item.answer().get(), issuer(item, old, found).path());
+    }
     List<X509Certificate> chain = CertificateProbe.chain(old.encoded());
+    Reissue reissue = newKey(folder, item, old, chain.getFirst());
+    Optional<HostCertificate> ca = item.signer().map(_ -> issuer(item, old, found));
+    Instant now = Instant.now();
+    try {
+      Optional<String> worker = succession.flatMap(Succession::worker);
+      if (worker.isPresent() && !Reissue.isOfNode(chain.getFirst(), worker.get())) {
+        throw failure(item, "it is not a certificate of the node " + worker.get());
+      }
+      List<X509Certificate> next = new ArrayList<>();
+      next.add(
+          reissue.signed(
+              ca.map(it -> TrustFiles.ca(it.encoded(), it.publicKey()).orElseThrow()),
+              now.minusSeconds(2 * HostCertificates.MOST_SKEW),
+              now.plus(Duration.ofDays(item.days())),
+              item.signer()
+                  .map(signer -> Elsewhere.on(hosts.apply(signer.host()), signer.key()))
+                  .orElseGet(() -> Elsewhere.on(host, folder + "/new.key"))));
+      next.addAll(chain.subList(1, ca.isPresent() && succession.isEmpty() ? chain.size() : 1));
+      return new Made(folder, Certificates.encoded(next), ca.map(HostCertificate::path).orElse(""));
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+      throw failure(item, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Reissue newKey(String folder, Item item, HostCertificate old, X509Certificate last) {
     List<String> said =
         host.must(
                 Script.of("make a key", "graft/certificates/new-key.sh")
@@ -87,7 +132,7 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
                     .with("old", old.encoded())
                     .with("key", old.keyPath())
                     .arguments(
-                        Reissue.keyOptions(chain.getFirst())
+                        Reissue.keyOptions(last.getPublicKey())
                             .orElseThrow(() -> failure(item, "its key is neither RSA nor ECDSA"))),
                 LIMIT)
             .lines()
@@ -95,58 +140,22 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
     if (said.size() != 2) {
       throw failure(item, "openssl has made no key");
     }
-    Optional<HostCertificate> ca =
-        item.signer()
-            .map(_ ->
-                found.issuerOf(old).orElseThrow(() -> failure(item, "its CA is not on this host")));
-    Instant now = Instant.now();
-    try {
-      X509Certificate next =
-          new Reissue(chain.getFirst(), said.getFirst(), said.getLast())
-              .signed(
-                  ca.map(it ->
-                      CertificateProbe.chain(it.encoded()).stream()
-                          .filter(one -> CertificateProbe.isSignedBy(chain.getFirst(), one))
-                          .findFirst()
-                          .orElseThrow()),
-                  now.minusSeconds(2 * HostCertificates.MOST_SKEW),
-                  now.plus(Duration.ofDays(item.days())),
-                  bytes ->
-                      item.signer()
-                          .map(signer -> sign(hosts.apply(signer.host()), signer.key(), bytes))
-                          .orElseGet(() -> sign(host, folder + "/new.key", bytes)));
-      StringBuilder pem = new StringBuilder(pem(next));
-      for (X509Certificate above : chain.subList(1, ca.isPresent() ? chain.size() : 1)) {
-        pem.append(pem(above));
-      }
-      return new Made(
-          folder,
-          base64(pem.toString().getBytes(StandardCharsets.US_ASCII)),
-          ca.map(HostCertificate::path).orElse(""));
-    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-      throw failure(item, String.valueOf(e.getMessage()));
-    }
+    return new Reissue(
+        last,
+        said.getFirst(),
+        said.getLast(),
+        succession.map(Succession::dropped).stream().toList());
   }
 
-  private static byte[] sign(Host signer, String key, byte[] bytes) {
-    return Base64.getMimeDecoder()
-        .decode(
-            signer.must(
-                Script.of("sign a certificate")
-                    .with("key", key)
-                    .with("text", base64(bytes))
-                    .then(
-                        "echo \"$text\" | base64 -d | openssl dgst -sha256 -sign \"$key\" | base64 | grep ."),
-                LIMIT));
-  }
-
-  private static String pem(X509Certificate one) throws GeneralSecurityException {
-    return "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
-        .formatted(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(one.getEncoded()));
-  }
-
-  private static String base64(byte[] bytes) {
-    return Base64.getEncoder().encodeToString(bytes);
+  private HostCertificate issuer(Item item, HostCertificate old, HostCertificates found) {
+    return succession
+        .map(it ->
+            found
+                .of(CertificateUse.CA)
+                .filter(ca -> ca.publicKey().equals(CertificateProbe.digest(it.kept())))
+                .findFirst())
+        .orElseGet(() -> found.issuerOf(old))
+        .orElseThrow(() -> failure(item, "its CA is not on this host"));
   }
 
   /// The kubelet last: it starts the others again.
@@ -163,11 +172,13 @@ record CertificateFiles(Function<String, Host> hosts, Host host, Batch batch) {
   }
 
   HostCertificates read() {
-    return CertificateProbe.read(host, batch.items().stream().map(Item::path).toList());
+    return CertificateProbe.read(
+        host,
+        Stream.concat(batch.items().stream().map(Item::path), batch.restarts().stream()).toList());
   }
 
   void forgetOld(HostCertificates found) {
-    each(found, _ -> true, "forget");
+    each(found, _ -> true, "proven");
   }
 
   /// Never to a certificate that has expired.

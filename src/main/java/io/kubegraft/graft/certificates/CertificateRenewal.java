@@ -41,10 +41,7 @@ public final class CertificateRenewal implements Work {
     Function<Batch, CertificateFiles> of = batch -> new CertificateFiles(fleet::host, host, batch);
     return switch (action) {
       case CertificateAction.Renew(Batch batch, List<String> through, _) ->
-          new CertificateRenewal(
-              of.apply(batch),
-              true,
-              Optional.of(new CertificateProof(of.apply(batch), through, IN_TIME)));
+          inTime(of.apply(batch), through);
       case CertificateAction.Install(Batch batch) ->
           new CertificateRenewal(of.apply(batch), true, Optional.empty());
       case CertificateAction.Prove(Batch batch, List<String> through) ->
@@ -53,7 +50,16 @@ public final class CertificateRenewal implements Work {
               false,
               Optional.of(new CertificateProof(of.apply(batch), through, AFTER_AN_OUTAGE)));
       case CertificateAction.RestartApiServer _ -> new LoopbackRenewal(host);
+      case CertificateAction.Extend extend -> new CaExtension(host, extend);
+      case CertificateAction.Rescue rescue -> LongerCas.atOnce(fleet, host, rescue);
+      case CertificateAction.Ask ask -> new SigningAsked(host, ask);
     };
+  }
+
+  /// @param through control planes, of which any one tells of leases
+  static Work inTime(CertificateFiles files, List<String> through) {
+    return new CertificateRenewal(
+        files, true, Optional.of(new CertificateProof(files, through, IN_TIME)));
   }
 
   /// For a test, which does not wait for minutes.
@@ -105,7 +111,7 @@ public final class CertificateRenewal implements Work {
     HostCertificates found = files.read();
     for (CertificateAction.Item item : files.batch().items()) {
       HostCertificate now = files.find(found, item);
-      if (!now.isOfKubegraftSince(0)
+      if (!item.answer().map(now.encoded()::equals).orElse(now.isOfKubegraftSince(0))
           || !now.hasKey()
           || now.replaces().isPresent() == proof.isPresent()) {
         throw new StepException(

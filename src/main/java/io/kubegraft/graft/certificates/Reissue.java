@@ -1,13 +1,13 @@
 package io.kubegraft.graft.certificates;
 
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
@@ -18,31 +18,32 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.operator.ContentSigner;
-import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
 
 /// The next certificate after an old one: the same subject, names and uses, for a new key. It is
 /// put together here and signed where the CA's key is, so no private key travels.
 ///
 /// @param request the new public key, in base64
 /// @param proof a signature of that text by the old key, in base64
-record Reissue(X509Certificate old, String request, String proof) {
+/// @param before the CAs of which one may have signed the old one, beside the one that signs now
+record Reissue(X509Certificate old, String request, String proof, List<X509Certificate> before) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /// The options of `openssl genpkey` for a key like the old one.
-  static Optional<List<String>> keyOptions(X509Certificate old) {
-    return switch (old.getPublicKey()) {
+  static Optional<List<String>> keyOptions(PublicKey old) {
+    return switch (old) {
       case RSAPublicKey key ->
           Optional.of(
               List.of(
@@ -68,7 +69,8 @@ record Reissue(X509Certificate old, String request, String proof) {
   ///
   /// @return why the CA must not sign
   Optional<String> objection(X509Certificate ca) {
-    if (!CertificateProbe.isSignedBy(old, ca)) {
+    if (Stream.concat(Stream.of(ca), before.stream())
+        .noneMatch(it -> CertificateProbe.isSignedBy(old, it))) {
       return Optional.of("its CA has not signed the old certificate");
     }
     if (old.getBasicConstraints() >= 0) {
@@ -79,9 +81,22 @@ record Reissue(X509Certificate old, String request, String proof) {
         : Optional.of("the host does not have the old certificate's key");
   }
 
+  /// The key of a CA that is replaced may be in anybody's hands, so its signature says little of a
+  /// worker's certificates: they must be that node's own, or serve under no name of the API.
+  static boolean isOfNode(X509Certificate old, String node) throws GeneralSecurityException {
+    boolean own =
+        CertificateProbe.name(old).equals("system:node:" + node)
+            && Certificates.groups(old).equals(Set.of("system:nodes"));
+    boolean serves =
+        List.of(KeyPurposeId.id_kp_serverAuth.getId()).equals(old.getExtendedKeyUsage());
+    return (own || serves)
+        && Certificates.names(old).stream()
+            .noneMatch(name -> name.matches("kubernetes(\\.default.*)?"));
+  }
+
   private boolean holdsOldKey() {
     try {
-      Signature signature = Signature.getInstance(algorithm(old));
+      Signature signature = Signature.getInstance(Elsewhere.algorithm(old.getPublicKey()));
       signature.initVerify(old.getPublicKey());
       signature.update(request.getBytes(StandardCharsets.US_ASCII));
       return signature.verify(Base64.getDecoder().decode(proof));
@@ -100,7 +115,7 @@ record Reissue(X509Certificate old, String request, String proof) {
     if (objection.isPresent()) {
       throw new GeneralSecurityException(objection.get());
     }
-    X509CertificateHolder before = new X509CertificateHolder(old.getEncoded());
+    X509CertificateHolder last = new X509CertificateHolder(old.getEncoded());
     X509CertificateHolder issuer = new X509CertificateHolder(ca.orElse(old).getEncoded());
     SubjectPublicKeyInfo key =
         SubjectPublicKeyInfo.getInstance(Base64.getDecoder().decode(request));
@@ -110,13 +125,13 @@ record Reissue(X509Certificate old, String request, String proof) {
             serial(),
             Date.from(begins),
             Date.from(ends),
-            before.getSubject(),
+            last.getSubject(),
             key);
-    if (before.hasExtensions()) {
-      for (ASN1ObjectIdentifier id : before.getExtensions().getExtensionOIDs()) {
+    if (last.hasExtensions()) {
+      for (ASN1ObjectIdentifier id : last.getExtensions().getExtensionOIDs()) {
         if (!id.equals(Extension.subjectKeyIdentifier)
             && !id.equals(Extension.authorityKeyIdentifier)) {
-          next.addExtension(before.getExtension(id));
+          next.addExtension(last.getExtension(id));
         }
       }
     }
@@ -133,43 +148,16 @@ record Reissue(X509Certificate old, String request, String proof) {
     }
     X509Certificate made =
         new JcaX509CertificateConverter()
-            .getCertificate(next.build(new Elsewhere(algorithm(ca.orElse(old)), signing)));
+            .getCertificate(next.build(new Elsewhere(ca.orElse(old).getPublicKey(), signing)));
     if (!CertificateProbe.isSignedBy(made, ca.orElse(made))) {
       throw new GeneralSecurityException("the key that has signed is not that of its CA");
     }
     return made;
   }
 
-  private static BigInteger serial() {
+  static BigInteger serial() {
     return new BigInteger(HostCertificate.OWN_SERIAL, 16)
         .shiftLeft(96)
         .or(new BigInteger(96, RANDOM));
-  }
-
-  private static String algorithm(X509Certificate signer) {
-    return signer.getPublicKey() instanceof ECPublicKey ? "SHA256withECDSA" : "SHA256withRSA";
-  }
-
-  private record Elsewhere(
-      String algorithm, UnaryOperator<byte[]> signing, ByteArrayOutputStream bytes)
-      implements ContentSigner {
-    Elsewhere(String algorithm, UnaryOperator<byte[]> signing) {
-      this(algorithm, signing, new ByteArrayOutputStream());
-    }
-
-    @Override
-    public AlgorithmIdentifier getAlgorithmIdentifier() {
-      return new DefaultSignatureAlgorithmIdentifierFinder().find(algorithm);
-    }
-
-    @Override
-    public OutputStream getOutputStream() {
-      return bytes;
-    }
-
-    @Override
-    public byte[] getSignature() {
-      return signing.apply(bytes.toByteArray());
-    }
   }
 }

@@ -9,11 +9,13 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/// The ConfigMaps in which kubeadm and kube-proxy keep where servers are.
+/// The ConfigMaps in which kubeadm and kube-proxy keep where servers are, and those that have the
+/// CA.
 public final class ConfigMaps {
   private final KubernetesClient client;
   private final KubernetesClient once;
@@ -103,16 +105,46 @@ public final class ConfigMaps {
 
   /// The same for the kubeconfig in ConfigMap kube-public/cluster-info.
   public void changeClusterInfo(UnaryOperator<String> change) {
-    changeKubeconfig("kube-public", "cluster-info", "kubeconfig", change);
+    changeText("kube-public", "cluster-info", "kubeconfig", change);
   }
 
-  /// The same for kube-proxy's.
+  /// The CAs in that kubeconfig, in base64.
+  public Optional<String> clusterInfoCas() {
+    return Optional.ofNullable(
+            client.configMaps().inNamespace("kube-public").withName("cluster-info").get())
+        .map(map -> FromApi.orEmpty(map.getData()).get("kubeconfig"))
+        .flatMap(Kubeconfig::cas);
+  }
+
+  /// Sets whose clients aggregated servers and controllers accept. API servers only ever add to
+  /// that list, so a CA that they have dropped would stay in it.
+  public void setClientCas(String pem) {
+    changeText(
+        "kube-system",
+        "extension-apiserver-authentication",
+        "client-ca-file",
+        old -> old.isEmpty() ? old : pem);
+  }
+
+  /// The namespaces whose pods get a `ca.crt` that is not as wanted.
+  public List<String> namespacesWithRootCa(Predicate<String> unwanted) {
+    return Pages.of(
+            client.configMaps().inAnyNamespace().withField("metadata.name", "kube-root-ca.crt"),
+            map ->
+                Optional.of(map.getMetadata().getNamespace())
+                    .filter(_ ->
+                        unwanted.test(FromApi.orEmpty(map.getData()).getOrDefault("ca.crt", ""))))
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /// Changes kube-proxy's kubeconfig.
   public void changeKubeProxy(UnaryOperator<String> change) {
-    changeKubeconfig("kube-system", "kube-proxy", "kubeconfig.conf", change);
+    changeText("kube-system", "kube-proxy", "kubeconfig.conf", change);
   }
 
-  private void changeKubeconfig(
-      String namespace, String name, String key, UnaryOperator<String> change) {
+  private void changeText(String namespace, String name, String key, UnaryOperator<String> change) {
     writes.to(
         "ConfigMap " + namespace + "/" + name,
         Next.kubectl(

@@ -244,6 +244,18 @@ public final class KubeApi implements AutoCloseable {
     return new ConfigMaps(client, once, atOnce, writes, patches);
   }
 
+  public Rotations rotations() {
+    return new Rotations(client, once, writes);
+  }
+
+  public AccountTokens accountTokens() {
+    return new AccountTokens(client, writes, patches);
+  }
+
+  public StoredObjects storedObjects() {
+    return new StoredObjects(client, writes, patches);
+  }
+
   /// Which releases of Kubernetes it runs.
   public Releases releases() {
     return new Releases(client, kubeProxy(), configMaps());

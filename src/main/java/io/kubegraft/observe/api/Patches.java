@@ -39,8 +39,12 @@ final class Patches {
 
   /// Sets annotations, in the same way; of what is gone meanwhile nothing is wanted.
   void annotate(Resource<?> of, Map<String, String> annotations) {
+    mergeIfThere(of, Map.of("metadata", Map.of("annotations", annotations)));
+  }
+
+  void mergeIfThere(Resource<?> of, Map<String, ?> fields) {
     try {
-      send(of, PatchType.JSON_MERGE, Map.of("metadata", Map.of("annotations", annotations)));
+      merge(of, fields);
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.problem.Next;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -61,6 +62,19 @@ public final class Pods {
         .filter(pod -> !TrialPods.isOne(pod))
         .map(PodReader::pod)
         .toList();
+  }
+
+  /// Those that ask the API.
+  ///
+  /// @param before only those that were made until then
+  public ApiPods asking(Optional<Instant> before) {
+    return ApiPods.read(client, before);
+  }
+
+  /// Also if another one has its name now.
+  public boolean isGone(PodInfo pod) {
+    var found = client.pods().inNamespace(pod.namespace()).withName(pod.name()).get();
+    return found == null || !pod.id().equals(found.getMetadata().getUid());
   }
 
   /// Lets no new pod come to a node, as `kubectl cordon` does.

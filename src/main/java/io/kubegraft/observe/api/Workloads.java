@@ -5,7 +5,7 @@ import io.kubegraft.cluster.PodInfo;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How many pods of ReplicaSets and StatefulSets are ready.
+/// How many pods of ReplicaSets, StatefulSets and DaemonSets are ready.
 public final class Workloads {
   private final KubernetesClient client;
 
@@ -18,6 +18,13 @@ public final class Workloads {
 
   /// Of one that is gone none is wanted.
   public Replicas of(String namespace, PodInfo.Owner owner) {
+    if (owner.kind().equals("DaemonSet")) {
+      return Optional.ofNullable(
+              client.apps().daemonSets().inNamespace(namespace).withName(owner.name()).get())
+          .map(set -> set.getStatus())
+          .map(status -> replicas(status.getNumberReady(), status.getDesiredNumberScheduled()))
+          .orElseGet(() -> new Replicas(0, 0));
+    }
     Optional<Replicas> found =
         owner.kind().equals("StatefulSet")
             ? Optional.ofNullable(

@@ -4,11 +4,23 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where a kubeconfig points; the rest of its text stays as it is.
+/// Where a kubeconfig points, and whom it trusts; the rest of its text stays as it is.
 public final class Kubeconfig {
   private static final Pattern SERVER = Pattern.compile("(?m)^(\\s*server:\\s*)(\\S+)[ \\t]*$");
 
+  private static final Pattern CAS =
+      Pattern.compile("(certificate-authority-data[\"']? *: *[\"']?)([A-Za-z0-9+/=]+)");
+
   private Kubeconfig() {}
+
+  /// In base64.
+  public static Optional<String> cas(String text) {
+    return CAS.matcher(text).results().map(found -> found.group(2)).findFirst();
+  }
+
+  public static String trusting(String text, String cas) {
+    return CAS.matcher(text).replaceFirst("$1" + Matcher.quoteReplacement(cas));
+  }
 
   public static Optional<String> server(String text) {
     Matcher matcher = SERVER.matcher(text);

@@ -20,8 +20,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -47,6 +50,11 @@ import javax.net.ssl.SSLContext;
 /// go to the leader of the state that was judged, so that what was judged is what is asked, and a
 /// learner, which refuses them, is never asked.
 public final class EtcdApi implements AutoCloseable {
+  /// Keys at once. A value may have 1.5 MB.
+  private static final int PAGE = 100;
+
+  private static final Duration PAGE_LIMIT = Duration.ofMinutes(2);
+
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -315,6 +323,37 @@ public final class EtcdApi implements AutoCloseable {
       throw e;
     } catch (IOException e) {
       throw new EtcdCallException(door(member) + V2_KEYS + " does not answer in JSON", false);
+    }
+  }
+
+  /// Reads all that etcd has, a page at a time.
+  ///
+  /// @param prefixes of ASCII
+  /// @return the keys whose values begin with one of them
+  /// @throws EtcdCallException if the leader doesn't answer
+  public List<String> keysWith(EtcdState judged, Set<String> prefixes) {
+    List<String> found = new ArrayList<>();
+    byte[] from = {0};
+    while (true) {
+      String body =
+          JSON.createObjectNode()
+              .put("key", from)
+              .put("range_end", new byte[] {0})
+              .put("limit", PAGE)
+              .toString();
+      JsonNode page = call(leader(judged), "/v3/kv/range", body, PAGE_LIMIT);
+      for (JsonNode pair : page.path("kvs")) {
+        byte[] key = Base64.getDecoder().decode(pair.path("key").asText());
+        byte[] value = Base64.getDecoder().decode(pair.path("value").asText());
+        if (prefixes.stream()
+            .anyMatch(new String(value, StandardCharsets.ISO_8859_1)::startsWith)) {
+          found.add(new String(key, StandardCharsets.UTF_8));
+        }
+        from = Arrays.copyOf(key, key.length + 1);
+      }
+      if (!page.path("more").asBoolean()) {
+        return found;
+      }
     }
   }
 

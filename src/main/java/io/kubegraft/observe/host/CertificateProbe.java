@@ -5,8 +5,10 @@ import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificate.Shown;
 import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.NameOrder;
 import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.Rotated;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.Digests;
 import io.kubegraft.observe.call.ObserveException;
@@ -86,7 +88,7 @@ public final class CertificateProbe {
     return read(host, "");
   }
 
-  /// Quicker: keys, servers and readers are looked at only for these files.
+  /// Quicker: keys, servers and readers are looked at only for these files and static pods.
   public static HostCertificates read(Host host, List<String> paths) {
     return read(
         host,
@@ -169,7 +171,38 @@ public final class CertificateProbe {
         word("hostname"),
         word("kubelet"),
         facts.containsKey("openssl"),
-        numbers("free").min().orElse(Long.MAX_VALUE));
+        numbers("free").min().orElse(Long.MAX_VALUE),
+        trust());
+  }
+
+  private HostTrust trust() {
+    return new HostTrust(
+        lines("trusts", 3).map(line -> place(Reported.line(line.get(1)), line.get(2))).toList(),
+        lines("mark", 2).map(List::getLast).collect(Collectors.toSet()),
+        lines("root-ca", 2).map(line -> Reported.line(line.get(1))).findFirst().orElse(""),
+        facts.containsKey("checks-kubelets"),
+        lines("obstacle", 3)
+            .collect(
+                Collectors.toMap(
+                    line -> line.get(1).equals("ca") ? Rotated.CA : Rotated.ETCD_CA,
+                    line -> Reported.line(line.get(2)),
+                    (first, _) -> first)),
+        lines("requested", 3)
+            .collect(
+                Collectors.toMap(
+                    line -> Reported.line(line.get(1)),
+                    line -> Digests.sha256(Base64.getMimeDecoder().decode(line.get(2))),
+                    (first, _) -> first)));
+  }
+
+  /// @param encoded a PEM text in base64
+  public static HostTrust.Place place(String path, String encoded) {
+    return new HostTrust.Place(
+        path,
+        encoded,
+        chain(encoded).stream()
+            .collect(
+                Collectors.toMap(CertificateProbe::digest, CertificateProbe::ends, Math::max)));
   }
 
   /// @param publics of the keys in its key's file
@@ -220,7 +253,8 @@ public final class CertificateProbe {
     }
   }
 
-  private static String name(X509Certificate one) {
+  /// Its common name.
+  public static String name(X509Certificate one) {
     return Stream.of(
             X500Name.getInstance(one.getSubjectX500Principal().getEncoded()).getRDNs(BCStyle.CN))
         .findFirst()
@@ -236,7 +270,8 @@ public final class CertificateProbe {
     return one.getNotAfter().toInstant().getEpochSecond();
   }
 
-  private static String digest(X509Certificate one) {
+  /// Of its public key.
+  public static String digest(X509Certificate one) {
     return Digests.sha256(one.getPublicKey().getEncoded());
   }
 

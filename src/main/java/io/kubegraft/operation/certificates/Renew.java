@@ -1,15 +1,24 @@
 package io.kubegraft.operation.certificates;
 
+import io.kubegraft.cluster.Answer;
+import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.Leases;
+import io.kubegraft.observe.api.Rotations;
+import io.kubegraft.observe.host.Answers;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.certificates.Extension;
 import io.kubegraft.plan.certificates.Renewal;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,14 +26,41 @@ import java.util.stream.Stream;
 public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
   @Override
   public Renewal.Found survey(Session session) {
+    KubeApi api = session.cluster().api();
+    CertificateSurvey certificates =
+        CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks());
     return new Renewal.Found(
         session.cluster().read(),
-        CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks()),
-        Stream.of(CertificateUse.values())
-            .flatMap(use -> use.reader().stream())
-            .flatMap(program -> session.cluster().api().leases().ofProgram(program).stream())
-            .map(Leases.Held::host)
-            .collect(Collectors.toSet()));
+        certificates,
+        leaders(api),
+        wanted
+            .extension()
+            .map(_ ->
+                new Extension.Published(
+                    CertificateProbe.place("", api.configMaps().clusterInfoCas().orElse("")),
+                    api.pods().asking(api.rotations().podsBefore(Rotations.EXTENSION)).ready())),
+        answers(wanted, certificates));
+  }
+
+  static Set<String> leaders(KubeApi api) {
+    return Stream.of(CertificateUse.values())
+        .flatMap(use -> use.reader().stream())
+        .flatMap(program -> api.leases().ofProgram(program).stream())
+        .map(Leases.Held::host)
+        .collect(Collectors.toSet());
+  }
+
+  /// That lie in the folder of `--requests`.
+  static Map<String, Answer> answers(RenewalRequest wanted, CertificateSurvey certificates) {
+    return wanted
+        .requests()
+        .map(it -> Answers.in(Path.of(it.folder()), certificates))
+        .orElse(Map.of());
+  }
+
+  @Override
+  public boolean goesOnDuringARotation() {
+    return wanted.names().isEmpty() && wanted.extension().isEmpty();
   }
 
   @Override

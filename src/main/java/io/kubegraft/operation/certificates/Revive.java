@@ -4,6 +4,7 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.plan.certificates.Revival;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Consent;
 import io.kubegraft.session.ExitCode;
@@ -18,7 +19,7 @@ import java.util.Optional;
 public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun run) {
   /// Shows the plan.
   public Plan plan() {
-    Plan plan = Revival.plan(hosts.spec(), hosts.survey(), wanted);
+    Plan plan = planFor(hosts.survey());
     show(plan);
     return plan;
   }
@@ -28,7 +29,7 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
   public int carryOut(boolean yes) {
     OfflineRun.tryOutFolder();
     CertificateSurvey found = hosts.survey();
-    Plan plan = Revival.plan(hosts.spec(), found, wanted);
+    Plan plan = planFor(found);
     if (run.output().format() == Views.Format.TEXT || plan.steps().isEmpty()) {
       show(plan);
     }
@@ -42,10 +43,23 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
             hosts.spec(),
             hosts.fleet(),
             plan,
-            () -> Revival.plan(hosts.spec(), hosts.survey(), wanted),
+            () -> planFor(hosts.survey()),
             found.controlPlanes(),
             Optional.empty(),
-            Next.kubegraft("certs").as("shows whether more is due")));
+            then(plan)));
+  }
+
+  private Plan planFor(CertificateSurvey found) {
+    return Revival.plan(hosts.spec(), found, wanted.answered(Renew.answers(wanted, found)));
+  }
+
+  private Next then(Plan plan) {
+    if (plan.steps().stream().anyMatch(step -> step.action() instanceof CertificateAction.Ask)) {
+      return Next.apply().as("when the answers lie beside the requests");
+    }
+    return wanted.extension().isPresent()
+        ? Next.apply().as("restarts the pods that have the old CA")
+        : Next.kubegraft("certs").as("shows whether more is due");
   }
 
   private void show(Plan plan) {

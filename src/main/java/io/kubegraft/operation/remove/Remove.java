@@ -101,4 +101,10 @@ public record Remove(RemovalRequest request) implements Operation<RemovalFinding
   public Set<String> leaving() {
     return Set.copyOf(request.names());
   }
+
+  /// No round ends without a control plane that is lost.
+  @Override
+  public boolean goesOnDuringARotation() {
+    return true;
+  }
 }

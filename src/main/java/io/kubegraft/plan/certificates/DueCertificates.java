@@ -1,29 +1,39 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.Answer;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
+import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -35,6 +45,7 @@ final class DueCertificates {
   private static final long URGENT = 30 * HostCertificate.DAY;
 
   private static final long LEAST_KB = 1024;
+  private static final Next EXTEND = Next.kubegraft("certs renew --extend-ca 10y");
 
   private final CertificateSurvey found;
   private final RenewalRequest wanted;
@@ -44,6 +55,11 @@ final class DueCertificates {
   private final List<LeftOut> leftOut = new ArrayList<>();
   private final Set<Note> notes = new LinkedHashSet<>();
   private final Map<String, List<String>> notOurs = new TreeMap<>();
+
+  /// CAs of which every host gets a valid copy by this plan.
+  private final Set<String> extended = new HashSet<>();
+
+  private final Map<String, List<CertificateAction.Ask>> requests = new LinkedHashMap<>();
 
   DueCertificates(CertificateSurvey found, RenewalRequest wanted) {
     this.found = found;
@@ -103,6 +119,19 @@ final class DueCertificates {
         .filter(ca ->
             has.isCore() && has.isNeeded(ca) && ca.isDueWithin(wanted.within().orElse(0L), now))
         .forEach(this::noteEnd);
+    Optional<HostCertificate> expired =
+        has.of(CertificateUse.CA)
+            .filter(ca -> has.isNeeded(ca) && !extended.contains(ca.publicKey()))
+            .filter(ca -> has.hasExpired(ca.publicKey(), now))
+            .findFirst();
+    if (expired.isPresent()) {
+      expiredCa(host, "a copy of the CA in %s has expired".formatted(expired.get().path()));
+      return List.of();
+    }
+    if (wanted.extension().isEmpty()
+        && has.trust().marks().stream().anyMatch(it -> it.startsWith(HostTrust.extending("")))) {
+      notes.add(new Note("the extension of a CA is not finished", List.of(), EXTEND));
+    }
     List<HostCertificate> due =
         has.all().stream()
             .filter(it ->
@@ -114,30 +143,38 @@ final class DueCertificates {
         : due.stream().flatMap(it -> item(host, it).stream()).distinct().toList();
   }
 
-  private boolean isFit(String host) {
-    HostCertificates has = found.of(host);
+  void extended(String ca) {
+    extended.add(ca);
+  }
+
+  boolean isFit(String host) {
+    Optional<LeftOut> why = unfit(host, found.of(host));
+    why.ifPresent(it -> leaveOut(host, it.code(), it.what(), it.next()));
+    return why.isEmpty();
+  }
+
+  static Optional<LeftOut> unfit(String host, HostCertificates has) {
     if (!has.hasOpenssl()) {
-      leaveOut(
-          host,
-          Code.CERTIFICATE_RENEWAL,
-          "it has no openssl to make keys with",
-          Next.words("install openssl on " + host));
-      return false;
+      return Optional.of(
+          new LeftOut(
+              host,
+              Code.CERTIFICATE_RENEWAL,
+              "it has no openssl to make keys with",
+              Next.words("install openssl on " + host)));
     }
-    if (has.freeKb() < LEAST_KB) {
-      leaveOut(
-          host,
-          Code.CERTIFICATE_RENEWAL,
-          "a disk with its certificates is full: " + has.freeKb() + " kB are free",
-          Next.on(host, "df -h /etc/kubernetes /var/lib/kubelet").as("free 1 MB"));
-      return false;
-    }
-    return true;
+    return Optional.of(has.freeKb())
+        .filter(free -> free < LEAST_KB)
+        .map(free ->
+            new LeftOut(
+                host,
+                Code.CERTIFICATE_RENEWAL,
+                "a disk with its certificates is full: " + free + " kB are free",
+                Next.on(host, "df -h /etc/kubernetes /var/lib/kubelet").as("free 1 MB")));
   }
 
   private Optional<Item> item(String host, HostCertificate it) {
     Optional<HostCertificate> ca = found.of(host).issuerOf(it);
-    if (it.use() == CertificateUse.ADMIN_COPY && !it.path().startsWith("/root/")) {
+    if (it.isOfAUser()) {
       notes.add(
           new Note(
               "%s on %s belongs to a user, and is not renewed. It works until %s"
@@ -156,7 +193,11 @@ final class DueCertificates {
       return Optional.empty();
     }
     if (ca.isEmpty() && !it.isKubeletsOwn()) {
-      return cannot(host, it, "no CA on this host has signed it");
+      return cannot(
+          host,
+          it,
+          "no CA on this host has signed it",
+          Next.words("have it renewed where it was issued"));
     }
     if (!it.hasKey()) {
       leaveOut(
@@ -171,30 +212,70 @@ final class DueCertificates {
     if (ca.isEmpty()) {
       return Optional.of(new Item(it.use(), it.path(), Optional.empty(), wanted.daysOf(it, now)));
     }
-    if (!ca.get().isValid(now)) {
-      return expiredCa(host, ca.get());
+    if (!ca.get().isValid(now) && !extended.contains(ca.get().publicKey())) {
+      expiredCa(
+          host,
+          "the CA in %s is valid only from %s to %s"
+              .formatted(
+                  ca.get().path(),
+                  HostCertificate.time(ca.get().begins()),
+                  HostCertificate.time(ca.get().ends())));
+      return Optional.empty();
     }
     Optional<Signer> signer = signer(host, ca.get());
     if (signer.isEmpty()) {
-      return cannot(host, it, "no host that answers has the key of its CA");
+      return wanted.requests().isPresent()
+          ? elsewhere(host, it, wanted.requests().get())
+          : cannot(
+              host,
+              it,
+              "no host that answers has the key of its CA",
+              Next.applyWith("--requests requests").as("writes requests for that CA"));
     }
     noteLater(it, ca.get());
     return Optional.of(new Item(it.use(), it.path(), signer, wanted.daysOf(it, now)));
   }
 
-  private Optional<Item> expiredCa(String host, HostCertificate ca) {
-    String what =
-        "the CA in %s is valid only from %s to %s, so nothing that it signs is accepted"
-            .formatted(
-                ca.path(), HostCertificate.time(ca.begins()), HostCertificate.time(ca.ends()));
+  private void expiredCa(String host, String what) {
+    String all = what + ", so nothing that it signs is accepted";
     Next next =
-        Next.words(
-                "give the CA a new certificate with the same key, on every host and in every kubeconfig")
-            .thenApply();
+        wanted.extension().isEmpty()
+            ? EXTEND
+            : Next.words(
+                "have it signed anew where it was issued, and put that in this file on one host");
     if (core.contains(host)) {
-      refuse(new Refusal(Code.CERTIFICATE_RENEWAL, what, next));
+      refuse(new Refusal(Code.CERTIFICATE_RENEWAL, all, next));
     } else {
-      leaveOut(host, Code.CERTIFICATE_RENEWAL, what, next);
+      leaveOut(host, Code.CERTIFICATE_RENEWAL, all, next);
+    }
+  }
+
+  /// A request, or what has come of it.
+  private Optional<Item> elsewhere(String host, HostCertificate it, RenewalRequest.Requests asked) {
+    HostCertificates has = found.of(host);
+    String name = Answer.name(host, has, it);
+    String file = asked.folder() + "/" + name;
+    Optional<Answer> answer = Optional.ofNullable(asked.answers().get(name));
+    boolean installed = answer.filter(one -> one.serial().equals(it.serial())).isPresent();
+    if (answer.isPresent() && answer.get().objection().isEmpty()) {
+      return Optional.of(
+          new Item(it.use(), it.path(), Optional.empty(), 0, answer.map(Answer::encoded)));
+    }
+    if (installed && !it.isDueWithin(wanted.within().orElse(URGENT), now)) {
+      return Optional.empty();
+    }
+    if (answer.isPresent() && !installed) {
+      leaveOut(
+          host,
+          Code.CERTIFICATE_RENEWAL,
+          "%s.crt can't take the place of %s: %s"
+              .formatted(file, it.path(), answer.get().objection().orElseThrow()),
+          Next.words("have " + file + ".csr signed, with its names and uses"));
+    }
+    if (has.original(it).equals(it)) {
+      requests
+          .computeIfAbsent(host, _ -> new ArrayList<>())
+          .add(new CertificateAction.Ask(it.use(), it.path(), file + ".csr"));
     }
     return Optional.empty();
   }
@@ -211,14 +292,14 @@ final class DueCertificates {
         .findFirst();
   }
 
-  private Optional<Item> cannot(String host, HostCertificate it, String why) {
+  private Optional<Item> cannot(String host, HostCertificate it, String why, Next next) {
     if (it.isDueWithin(wanted.within().orElse(URGENT), now)) {
       leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,
           "%s ends %s and can't be renewed: %s"
               .formatted(it.path(), HostCertificate.time(it.stops()), why),
-          Next.words("have it renewed where it was issued"));
+          next);
     } else {
       notOurs.computeIfAbsent(why, _ -> new ArrayList<>()).add(it.path() + " on " + host);
     }
@@ -248,37 +329,61 @@ final class DueCertificates {
   }
 
   private void noteEnd(HostCertificate ca) {
-    notes.add(
-        new Note(
-            "the CA %s ends %s. What it has signed stops working then, whatever its own date"
-                .formatted(ca.name(), HostCertificate.time(ca.ends()))));
+    if (!extended.contains(ca.publicKey())) {
+      notes.add(
+          new Note(
+              "the CA %s ends %s. What it has signed stops working then, whatever its own date"
+                  .formatted(ca.name(), HostCertificate.time(ca.ends())),
+              List.of(),
+              EXTEND));
+    }
   }
 
   /// These with the programs that read them only when they start.
   Batch batch(String host, List<Item> items) {
-    List<String> restarts = new ArrayList<>();
-    items.forEach(item -> item.use().reader().ifPresent(restarts::add));
     new TreeMap<>(found.of(host).mounts())
         .forEach((pod, path) -> {
-          if (items.stream().noneMatch(item -> item.path().equals(path))) {
-            return;
-          }
-          if (pod.equals("kube-vip")) {
-            restarts.add(pod);
-          } else {
+          if (!pod.equals("kube-vip")
+              && items.stream().anyMatch(item -> item.path().equals(path))) {
             notes.add(
                 new Note(
                     "the static pod %s on %s has %s as it was at its start. Restart it afterwards"
                         .formatted(pod, host, path)));
           }
         });
+    return new Batch(items, restarts(found.of(host), items));
+  }
+
+  static List<String> restarts(HostCertificates has, List<Item> items) {
+    List<String> restarts = new ArrayList<>();
+    items.forEach(item -> item.use().reader().ifPresent(restarts::add));
+    if (items.stream().anyMatch(item -> item.path().equals(has.mounts().get("kube-vip")))) {
+      restarts.add("kube-vip");
+    }
     if (items.stream()
         .map(Item::use)
         .anyMatch(
             use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
       restarts.add(Batch.KUBELET);
     }
-    return new Batch(items, restarts);
+    return restarts;
+  }
+
+  /// What clients feel of these steps where no other server takes over.
+  static Optional<Note> alone(List<Step> steps, ClusterState state) {
+    String restarts =
+        steps.stream()
+            .map(step -> step.disrupts() instanceof Disruption.Restarts(String what, _) ? what : "")
+            .collect(Collectors.joining(" "));
+    if (restarts.contains("kube-apiserver") && state.api().servers().size() == 1) {
+      return Optional.of(
+          new Note(
+              "there is only one API server: the API is away for some seconds while it restarts"));
+    }
+    return Optional.of(
+            new Note(
+                "etcd has no member to spare: the API is away for some seconds while one restarts"))
+        .filter(_ -> restarts.contains("etcd") && state.etcd().voters().size() < 3);
   }
 
   boolean isLoopbackDue(String host) {
@@ -327,10 +432,25 @@ final class DueCertificates {
     }
     notOurs.forEach((why, places) ->
         notes.add(new Note("not renewed, because " + why + ": " + Many.names(places))));
-    Set<String> opens =
+    requests.forEach((host, all) ->
+        all.forEach(ask ->
+            steps.in(Phase.REQUESTS).add(host, ask, "no host has the key of its CA", List.of())));
+    if (!requests.isEmpty()) {
+      notes.add(
+          new Note(
+              "these are not renewed yet. Have each NAME.csr signed with its names and uses, put the certificate beside it as NAME.crt, and run the same command again"));
+    }
+    return new Plan(steps.all(), List.of(), leftOut, List.copyOf(notes), opens(spec, steps));
+  }
+
+  boolean asks() {
+    return !requests.isEmpty();
+  }
+
+  static SortedSet<String> opens(ClusterSpec spec, StepList steps) {
+    return spec.withJumps(
         steps.all().stream()
             .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
-            .collect(Collectors.toSet());
-    return new Plan(steps.all(), List.of(), leftOut, List.copyOf(notes), spec.withJumps(opens));
+            .collect(Collectors.toSet()));
   }
 }

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.Answer;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
@@ -27,6 +28,7 @@ import io.kubegraft.release.Minor;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -35,7 +37,17 @@ import java.util.stream.Stream;
 /// the other, workers side by side.
 public final class Renewal {
   /// @param leaders host names of those whose controller manager or scheduler has the lease
-  public record Found(ClusterState state, CertificateSurvey certificates, Set<String> leaders) {}
+  /// @param published if CAs are to be extended
+  public record Found(
+      ClusterState state,
+      CertificateSurvey certificates,
+      Set<String> leaders,
+      Optional<Extension.Published> published,
+      Map<String, Answer> answers) {
+    public Found(ClusterState state, CertificateSurvey certificates, Set<String> leaders) {
+      this(state, certificates, leaders, Optional.empty(), Map.of());
+    }
+  }
 
   private final ClusterSpec spec;
   private final Found found;
@@ -44,6 +56,7 @@ public final class Renewal {
   private final DueCertificates due;
   private final StepList steps = new StepList();
   private final RenewalSteps renewing;
+  private final Extension extension;
 
   /// The latest step on a control plane or member.
   private List<Step> last = List.of();
@@ -55,10 +68,11 @@ public final class Renewal {
     this.survey = found.certificates();
     this.due = new DueCertificates(survey, wanted);
     this.renewing = new RenewalSteps(survey, due, steps, List.of(state.api().coordinator()));
+    this.extension = new Extension(survey, wanted, due, steps, false);
   }
 
   public static Plan plan(ClusterSpec spec, Found found, RenewalRequest wanted) {
-    return new Renewal(spec, found, wanted).plan(wanted.names());
+    return new Renewal(spec, found, wanted.answered(found.answers())).plan(wanted);
   }
 
   /// Only what has expired on these nodes.
@@ -73,13 +87,14 @@ public final class Renewal {
             "its kubelet's certificate has expired",
             Next.kubegraft("certs renew"));
       } else {
-        renewal.worker(host);
+        renewal.worker(host, List.of());
       }
     }
     return renewal.due.plan(spec, renewal.steps);
   }
 
-  private Plan plan(List<String> names) {
+  private Plan plan(RenewalRequest wanted) {
+    List<String> names = wanted.names();
     new ApiSoundness(spec, state, List.of()).always().ifPresent(due::refuse);
     if (survey.needsRevival()) {
       due.refuse(
@@ -94,13 +109,25 @@ public final class Renewal {
             .sorted(
                 Comparator.comparing(host -> found.leaders().contains(survey.of(host).hostname())))
             .toList();
+    List<Step> spread =
+        wanted
+            .extension()
+            .map(longer ->
+                extension.spread(
+                    hosts.stream().filter(host -> !survey.of(host).isDown(survey.now())).toList(),
+                    state.api().coordinator(),
+                    found.published().orElseThrow(),
+                    longer.eviction()))
+            .orElse(List.of());
+    last = spread;
     hosts.stream().filter(host -> survey.of(host).isCore()).forEach(this::core);
     hosts.stream().filter(due::isLoopbackDue).forEach(this::loopback);
     names.forEach(this::name);
     configuration(names);
-    hosts.stream().filter(host -> !survey.of(host).isCore()).forEach(this::worker);
+    hosts.stream().filter(host -> !survey.of(host).isCore()).forEach(host -> worker(host, spread));
     strangers();
-    if (steps.all().isEmpty()) {
+    DueCertificates.alone(steps.all(), state).ifPresent(due::note);
+    if (steps.all().isEmpty() && !due.asks()) {
       due.note(
           new Note(
               "nothing is renewed now. This lists when each certificate ends:",
@@ -129,10 +156,13 @@ public final class Renewal {
     }
   }
 
-  private void worker(String host) {
+  private void worker(String host, List<Step> after) {
     List<Item> items = due.on(host);
-    if (!items.isEmpty() && mayReturn(host)) {
-      renewing.worker(host, items, List.of());
+    boolean down = survey.of(host).isDown(survey.now());
+    if ((down || !items.isEmpty()) && mayReturn(host)) {
+      List<Step> rescue =
+          down ? extension.rescue(Phase.NODE_CERTIFICATES, host, List.of()) : List.of();
+      renewing.worker(host, items, rescue.isEmpty() ? after : rescue);
     }
   }
 
@@ -184,11 +214,6 @@ public final class Renewal {
               .formatted(ends, sick.get()),
           Next.kubegraft("status"));
       return;
-    }
-    if (state.api().servers().size() == 1) {
-      due.note(
-          new Note(
-              "there is only one API server: the API is away for some seconds while it restarts"));
     }
     last =
         List.of(

@@ -1,8 +1,11 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.Answer;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.plan.step.Eviction;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// What the operator asks of `certs renew`.
@@ -10,7 +13,21 @@ import java.util.Optional;
 /// @param within only what ends within so many seconds
 /// @param days for which new certificates are valid
 /// @param names for the API servers' certificates to have, too
-public record RenewalRequest(Optional<Long> within, Optional<Long> days, List<String> names) {
+/// @param requests for certificates whose CA is elsewhere
+public record RenewalRequest(
+    Optional<Long> within,
+    Optional<Long> days,
+    List<String> names,
+    Optional<LongerCas> extension,
+    Optional<Requests> requests) {
+
+  /// @param days for which CAs are to be valid from now
+  public record LongerCas(long days, Eviction eviction) {}
+
+  /// @param folder where kubegraft runs
+  /// @param answers that lie there, by {@link Answer#name}
+  public record Requests(String folder, Map<String, Answer> answers) {}
+
   public static final RenewalRequest ALL =
       new RenewalRequest(Optional.empty(), Optional.empty(), List.of());
 
@@ -30,6 +47,15 @@ public record RenewalRequest(Optional<Long> within, Optional<Long> days, List<St
     names = List.copyOf(names);
   }
 
+  public RenewalRequest(Optional<Long> within, Optional<Long> days, List<String> names) {
+    this(within, days, names, Optional.empty(), Optional.empty());
+  }
+
+  public RenewalRequest answered(Map<String, Answer> answers) {
+    return new RenewalRequest(
+        within, days, names, extension, requests.map(it -> new Requests(it.folder(), answers)));
+  }
+
   /// None that would gain nothing. What a run has renewed in the last day is not renewed again, so
   /// that one which was interrupted is continued.
   boolean wants(HostCertificate certificate, long now) {
@@ -42,7 +68,10 @@ public record RenewalRequest(Optional<Long> within, Optional<Long> days, List<St
     }
     long ahead =
         certificate.use() == CertificateUse.KUBELET_SERVING ? Math.min(KUBELETS, life) : life;
-    return names.isEmpty() && certificate.isDueWithin(ahead, now) && !isFresh(certificate, now);
+    return names.isEmpty()
+        && extension.isEmpty()
+        && certificate.isDueWithin(ahead, now)
+        && !isFresh(certificate, now);
   }
 
   private boolean isFresh(HostCertificate certificate, long now) {

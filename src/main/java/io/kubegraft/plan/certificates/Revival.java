@@ -36,11 +36,13 @@ public final class Revival {
   private final Map<String, List<Item>> items = new LinkedHashMap<>();
   private final List<String> controlPlanes;
   private final boolean etcdIsDown;
+  private final Extension extension;
 
   private Revival(CertificateSurvey found, RenewalRequest wanted) {
     this.found = found;
     this.now = found.now();
     this.due = new DueCertificates(found, wanted);
+    this.extension = new Extension(found, wanted, due, steps, true);
     this.controlPlanes = found.controlPlanes();
     this.etcdIsDown =
         found.hosts().keySet().stream()
@@ -81,6 +83,11 @@ public final class Revival {
           new Note(
               "names are added when the cluster works: run the same command again afterwards"));
     }
+    if (wanted.extension().isPresent()) {
+      due.note(
+          new Note(
+              "pods keep the old CA until the same command is run again, when the cluster works"));
+    }
     return due.plan(spec, steps);
   }
 
@@ -90,8 +97,11 @@ public final class Revival {
       if (found.of(host).isCore() == core) {
         Batch batch =
             servers(host, all.stream().filter(item -> item.use().reader().isEmpty()).toList());
+        List<Step> rescue = extension.rescue(phase, host, after);
         if (!batch.isEmpty()) {
-          installs.put(host, install(phase, host, batch, after));
+          installs.put(host, install(phase, host, batch, rescue.isEmpty() ? after : rescue));
+        } else if (!rescue.isEmpty()) {
+          installs.put(host, rescue.getFirst());
         }
       }
     });
@@ -135,7 +145,12 @@ public final class Revival {
         .add(
             install.host(),
             new CertificateAction.Prove(
-                ((CertificateAction.Install) install.action()).batch(), controlPlanes),
+                install.action() instanceof CertificateAction.Install(Batch batch)
+                    ? batch
+                    : new Batch(
+                        List.of(),
+                        found.of(install.host()).node().map(_ -> Batch.KUBELET).stream().toList()),
+                controlPlanes),
             "by handshakes, requests and leases",
             Stream.concat(Stream.of(install), after.stream()).toList());
   }

@@ -40,6 +40,7 @@ public sealed interface Action
         EtcdAction,
         RecoveryAction,
         RemovalAction,
+        TrustAction,
         UpgradeAction {
   Handling handling();
 

@@ -14,16 +14,35 @@ import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What a step does to certificates. Each needs hosts alone: there may be no API to ask.
 public sealed interface CertificateAction extends Action {
   /// A certificate that is made anew, with a new key and the names that it has.
   ///
-  /// @param signer empty for one that signs itself
+  /// @param signer empty for one that signs itself, and for an answer
   /// @param days for which it is valid
-  record Item(CertificateUse use, String path, Optional<Signer> signer, long days) {}
+  /// @param answer what a CA elsewhere has signed: PEM in base64
+  record Item(
+      CertificateUse use,
+      String path,
+      Optional<Signer> signer,
+      long days,
+      Optional<String> answer) {
+    public Item(CertificateUse use, String path, Optional<Signer> signer, long days) {
+      this(use, path, signer, days, Optional.empty());
+    }
+
+    String inWords() {
+      return path + (answer.isPresent() ? ", as its CA has answered" : ", for " + days + " days");
+    }
+  }
+
+  /// A CA's certificate that lasts longer than its copies.
+  ///
+  /// @param publicKey a digest of it
+  /// @param host which has it in the file `path`
+  record Longer(String publicKey, String host, String path) {}
 
   /// @param key path of the CA's key there
   record Signer(String host, String key) {}
@@ -33,6 +52,8 @@ public sealed interface CertificateAction extends Action {
   /// @param restarts static pods, and `kubelet`
   record Batch(List<Item> items, List<String> restarts) {
     public static final String KUBELET = "kubelet";
+
+    public static final Batch NONE = new Batch(List.of(), List.of());
 
     public Batch {
       items = List.copyOf(items);
@@ -53,7 +74,16 @@ public sealed interface CertificateAction extends Action {
           : new Disruption.Restarts(String.join(" and ", restarts), host);
     }
 
-    private Stream<String> signers() {
+    List<String> inWords() {
+      return Stream.concat(
+              Stream.of(items.size())
+                  .filter(count -> count > 0)
+                  .map(count -> "renew " + count + (count == 1 ? " certificate" : " certificates")),
+              restarts.stream().map(program -> "restart " + program))
+          .toList();
+    }
+
+    Stream<String> signers() {
       return items.stream().flatMap(item -> item.signer().stream()).map(Signer::host).distinct();
     }
   }
@@ -64,19 +94,12 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     default String headline() {
-      return Stream.concat(
-              Stream.of(batch().items().size())
-                  .filter(count -> count > 0)
-                  .map(count -> "renew " + count + (count == 1 ? " certificate" : " certificates")),
-              batch().restarts().stream().map(program -> "restart " + program))
-          .collect(Collectors.joining(", "));
+      return String.join(", ", batch().inWords());
     }
 
     @Override
     default List<String> details() {
-      return batch().items().stream()
-          .map(item -> item.path() + ", for " + item.days() + " days")
-          .toList();
+      return batch().items().stream().map(Item::inWords).toList();
     }
 
     @Override
@@ -186,6 +209,65 @@ public sealed interface CertificateAction extends Action {
     @Override
     public List<String> others() {
       return through;
+    }
+  }
+
+  /// Gives a CA a new certificate with the same key, on a host that has that key.
+  record Extend(Longer ca, String key, long days) implements CertificateAction {
+    @Override
+    public Handling handling() {
+      return new Handling("extend-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "sign %s anew, with the same key, for %d days".formatted(ca.path(), days);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(new PlannedFile(ca.path(), "kubegraft", "valid for longer", 0));
+    }
+  }
+
+  /// Replaces the copies of CAs that have expired, restarts their readers and waits for nothing.
+  record Rescue(List<Longer> cas, List<String> files, CaReaders readers) implements Reviving {
+    public Rescue {
+      cas = List.copyOf(cas);
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("revive-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "replace the expired CA in " + String.join(", ", files) + readers.inWords();
+    }
+
+    @Override
+    public List<String> others() {
+      return cas.stream().map(Longer::host).distinct().toList();
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return files.stream().map(path -> new PlannedFile(path, "kubegraft", "its CA", 0)).toList();
+    }
+  }
+
+  /// Makes a key that waits on the host, and writes the request for it where kubegraft runs.
+  record Ask(CertificateUse use, String path, String file) implements CertificateAction {
+    @Override
+    public Handling handling() {
+      return new Handling("request", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "make a key for " + path + ", and write the request " + file;
     }
   }
 }

@@ -69,6 +69,16 @@ install_pair() {
 # forget FILE KEY_FILE
 forget() { rm -f "$1$aside" "$2$aside"; }
 
+# proven FILE KEY_FILE: the key that has waited for an answer is in its place now.
+proven() { rm -f "$1$aside" "$2$aside" "$2.kubegraft-next"; }
+
+# answered FOLDER KEY_FILE CERTIFICATE: that key goes where new-key.sh puts its own.
+answered() {
+  mkdir -p "$1"
+  key=$(key_of "$3" "$2.kubegraft-next")
+  echo "$key" | base64 -d >"$1/new.key"
+}
+
 # take_back FILE KEY_FILE. The certificate first: the copy of its key is there until the end.
 take_back() {
   [ -e "$1$aside" ] || return 0

@@ -10,6 +10,7 @@ fact() (IFS=$tab && printf '%s\n' "$*")
 seen=
 
 # wanted FILE: whether its key and its servers are looked at, which takes time. $only is empty, or has <FILE>.
+# The same for the process of a static pod, by its name.
 wanted() { case $only in '' | *"<$1>"*) ;; *) return 1 ;; esac; }
 
 # pair USE FILE KEY_FILE: once for each file, however many programs read it.
@@ -23,16 +24,38 @@ pair() {
   publics='' aside=''
   if wanted "$2"; then
     publics=$(for key in $(keys_in "$3"); do echo "$key" | base64 -d | public_of; printf ,; done)
+    [ ! -s "$3.kubegraft-next" ] || fact requested "$2" "$(public_of <"$3.kubegraft-next")"
     [ ! -e "$2.kubegraft-old" ] || aside=$(certificates_in "$2.kubegraft-old" | tr '\n' ,)
   fi
   for one in $found; do fact certificate "$1" "$2" "$3" "$one" "$publics" "$aside"; done
 }
 optional() { [ ! -e "$2" ] || pair "$@"; }
-ca() { case $1 in *.pem) pair ca "$1" "${1%.pem}-key.pem" ;; *) pair ca "$1" "${1%.crt}.key" ;; esac; }
+ca() {
+  [ -n "$1" ] || return 0
+  case $1 in *.pem) ca_key=${1%.pem}-key.pem ;; *) ca_key=${1%.crt}.key ;; esac
+  pair ca "$1" "$ca_key"
+  trusts "$1"
+  for copy in "$1".kubegraft-from-*ca "$1".kubegraft-to-*ca; do optional ca "$copy" "$ca_key${copy#"$1"}"; done
+}
+
+# trusts FILE: of CAs, or a kubeconfig.
+trusts() {
+  [ -f "$1" ] || return 0
+  real=$(readlink -f "$1")
+  case $seen in *"<trusts $real>"*) return 0 ;; esac
+  seen="$seen<trusts $real>"
+  if grep -q -e '-BEGIN CERTIFICATE-' "$1"; then
+    fact trusts "$1" "$(certificates_of <"$1")"
+  else
+    for field in $(embedded certificate-authority-data "$1" | sort -u); do fact trusts "$1" "$field"; done
+    trusts "$(named_in "$1" certificate-authority)"
+  fi
+}
 
 # kubeconfig USE FILE. One that logs in by a token or a program has no certificate.
 kubeconfig() {
   [ -f "$2" ] || return 0
+  case $2 in /home/*) ;; *) trusts "$2" ;; esac
   if [ -n "$(embedded client-certificate-data "$2")" ]; then
     pair "$1" "$2" "$2"
   elif [ "$1" != admin-copy ]; then
@@ -75,7 +98,7 @@ END
   for name in controller-manager scheduler; do
     file=$(pod_flag kube-$name kubeconfig)
     kubeconfig $name "$file"
-    wanted "$file" || continue
+    wanted kube-$name || continue
     started kube-$name "$(pod_processes kube-$name | head -n 1)"
     [ "$(pod_flag kube-$name leader-elect)" != false ] || fact unelected kube-$name
   done
@@ -84,9 +107,24 @@ END
     file=$(sed -n "s#^[ -]*path: *[\"']\{0,1\}\(/etc/kubernetes/[a-z-]*admin\.conf\).*#\1#p" "$manifest" | head -n 1)
     name=${manifest##*/}
     [ -z "$file" ] || fact mounts "${name%.*}" "$file"
-    if [ "${name%.*}" = kube-vip ] && wanted "$file"; then started kube-vip "$(pod_processes kube-vip | head -n 1)"; fi
+    if [ "${name%.*}" = kube-vip ] && wanted kube-vip; then started kube-vip "$(pod_processes kube-vip | head -n 1)"; fi
   done
   for file in /root/.kube/config /home/*/.kube/config; do kubeconfig admin-copy "$file"; done
+  file=$(pod_flag kube-apiserver kubelet-certificate-authority)
+  [ -z "$file" ] || { fact checks-kubelets && trusts "$file"; }
+  file=$(pod_flag kube-controller-manager root-ca-file)
+  fact root-ca "$file"
+  trusts "$file"
+  [ -n "$only" ] || signers "$(readlink -f "$(pod_flag kube-apiserver client-ca-file)")"
+}
+
+# signers CA: a rotation knows what to do only if the controller manager signs with that file.
+signers() {
+  for name in '' kubelet-client- kubelet-serving- kube-apiserver-client- legacy-unknown-; do
+    file=$(pod_flag kube-controller-manager "cluster-signing-${name}cert-file")
+    [ -z "$file" ] || [ "$(readlink -f "${file%.kubegraft-signer}")" = "$1" ] ||
+      fact obstacle ca "its controller manager signs with $file, and its API server trusts $1"
+  done
 }
 
 setting() { echo "$settings" | sed -n "s/^$1=//p" | tail -n 1 | tr -d "\"'\r"; }
@@ -148,5 +186,13 @@ if [ -e "$file.pem" ] && [ -r /etc/kubernetes/kubelet.conf ]; then
   ca /etc/ssl/etcd/ssl/ca.pem
   pair etcd-client "$file.pem" "$file-key.pem"
 fi
+for file in /etc/calico/certs/ca_cert.crt /etc/cilium/certs/ca_cert.crt /etc/etcd-events.env; do
+  [ ! -e $file ] || fact obstacle etcd-ca "$file belongs to a pod network or a second etcd that has this CA, too"
+done
+# Kubespray has etcd's CA among those of the system.
+for file in /usr/local/share/ca-certificates/etcd-ca.crt /etc/pki/ca-trust/source/anchors/etcd-ca.crt /etc/pki/trust/anchors/etcd-ca.pem; do
+  trusts $file
+done
+for file in /var/lib/kubegraft/marks/*; do [ ! -e "$file" ] || fact mark "${file##*/}"; done
 df -kP /etc/kubernetes/ /etc/ssl/etcd/ /var/lib/kubelet/pki/ 2>/dev/null | sed -n "s/^.* \([0-9][0-9]*\)  *[0-9-]*%* \/.*/free$tab\1/p"
 fact end "$(date +%s)"

@@ -283,7 +283,8 @@ class CertificateFilesTest {
                     request,
                     sh(
                         "printf %s | openssl dgst -sha256 -sign %s | base64 -w0"
-                            .formatted(request, key)))
+                            .formatted(request, key)),
+                    List.of())
                 .objection(CertificateProbe.chain(sh("base64 -w0 ca.crt")).getFirst());
 
     assertThat(signedBy.apply("serving.key")).isEmpty();

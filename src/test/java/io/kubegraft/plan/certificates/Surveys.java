@@ -17,6 +17,7 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
@@ -91,6 +92,7 @@ public final class Surveys {
     public List<String> damaged = List.of();
     public Map<String, Long> started = Map.of();
     public Map<String, String> mounts = Map.of();
+    public final Set<String> marks = new TreeSet<>();
     public long skew;
     public String kubelet = "v1.35.4";
     public boolean openssl = true;
@@ -181,7 +183,16 @@ public final class Surveys {
                 name,
                 host.kubelet,
                 host.openssl,
-                host.freeKb));
+                host.freeKb,
+                new HostTrust(
+                    List.of(
+                        new HostTrust.Place(
+                            "/pki/ca", "", Map.of(host.of(CA).publicKey, host.of(CA).ends))),
+                    host.marks,
+                    "/pki/ca",
+                    false,
+                    Map.of(),
+                    Map.of())));
       }
     });
     return new CertificateSurvey(NOW, read, unread);

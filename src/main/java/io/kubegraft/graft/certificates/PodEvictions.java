@@ -1,0 +1,229 @@
+package io.kubegraft.graft.certificates;
+
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.api.ApiPods;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.api.RefusedEviction;
+import io.kubegraft.observe.api.Rotations;
+import io.kubegraft.observe.api.Workloads;
+import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.plan.node.Evictions;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.view.run.Progress;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Restarts the pods that ask the API, by the eviction API. Of one workload the next pod goes when
+/// the last one's successor is ready, with or without a PodDisruptionBudget.
+///
+/// Which pods are old is a time that the cluster keeps, so a run that continues evicts none twice.
+final class PodEvictions implements Work {
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration PUBLISHED = Duration.ofMinutes(3);
+  private static final int AT_ONCE = 5;
+
+  private final KubeApi api;
+  private final Host host;
+  private final TrustAction.RestartPods action;
+  private final List<PodInfo> evicted = new ArrayList<>();
+
+  PodEvictions(KubeApi api, Host host, TrustAction.RestartPods action) {
+    this.api = api;
+    this.host = host;
+    this.action = action;
+  }
+
+  @Override
+  public String act(Progress progress) {
+    if (!action.rootCa().isEmpty()) {
+      awaitRootCa(progress);
+    }
+    Optional<Instant> before = Optional.of(before());
+    ApiPods old = api.pods().asking(before);
+    evict(old.ready(), old.unready(), progress);
+    // A kubelet that has just restarted calls its pods not ready for a moment.
+    Set<String> unready = old.unready().stream().map(PodInfo::id).collect(Collectors.toSet());
+    ApiPods left =
+        unready.isEmpty() ? new ApiPods(List.of(), List.of()) : api.pods().asking(before);
+    evict(
+        left.ready().stream().filter(pod -> unready.contains(pod.id())).toList(),
+        left.unready(),
+        progress);
+    return "pods evicted: "
+        + evicted.size()
+        + (left.unready().isEmpty()
+            ? ""
+            : "."
+                + Step.NOTE
+                + "these are not ready, and were left. Delete those that run: "
+                + Many.names(left.unready().stream().map(PodInfo::fullName).toList()));
+  }
+
+  private void awaitRootCa(Progress progress) {
+    Set<X509Certificate> wanted =
+        Set.copyOf(CertificateProbe.chain(new TrustFiles(host).encoded(action.rootCa())));
+    Predicate<String> other =
+        pem ->
+            !wanted.equals(
+                Set.copyOf(
+                    CertificateProbe.chain(
+                        Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)))));
+    new Waiting(PUBLISHED, PAUSE, progress)
+        .until(
+            () ->
+                Optional.of(api.configMaps().namespacesWithRootCa(other))
+                    .filter(left -> !left.isEmpty())
+                    .map(left ->
+                        "ConfigMap kube-root-ca.crt is still as it was in " + Many.names(left)),
+            Code.ROTATION,
+            Next.kubectl("-n kube-system logs -l component=kube-controller-manager").thenApply());
+  }
+
+  /// A pod's time has whole seconds, and a kubelet hears of a ConfigMap a moment later.
+  private Instant before() {
+    String name = action.what().map(Rotation::configMap).orElse(Rotations.EXTENSION);
+    return api.rotations()
+        .podsBefore(name)
+        .orElseGet(() -> {
+          Instant time = api.time().instant().plusSeconds(1);
+          api.rotations().savePodsBefore(name, time);
+          Waiting.pause(PAUSE.multipliedBy(3), "no pod was evicted", Next.apply());
+          return time;
+        });
+  }
+
+  private void evict(List<PodInfo> pods, List<PodInfo> unready, Progress progress) {
+    Evictions.heldBack(host.name(), pods, action.eviction())
+        .ifPresent(why -> {
+          throw new StepException(why.code(), why.what(), why.next());
+        });
+    Map<String, Long> spared =
+        unready.stream().collect(Collectors.groupingBy(PodEvictions::owner, Collectors.counting()));
+    long silent = api.nodes().all().stream().filter(node -> !node.ready().isHealthy()).count();
+    List<Workload> left =
+        pods.stream()
+            .collect(Collectors.groupingBy(PodEvictions::owner, TreeMap::new, Collectors.toList()))
+            .entrySet()
+            .stream()
+            .map(it ->
+                new Workload(
+                    it.getValue(),
+                    Math.max(
+                        spared.getOrDefault(it.getKey(), 0L),
+                        it.getValue().getFirst().isOfDaemonSet() ? silent : 0)))
+            .collect(Collectors.toCollection(ArrayList::new));
+    while (!left.isEmpty()) {
+      int before = evicted.size() - left.size();
+      Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
+          .until(
+              () -> advance(left).filter(_ -> evicted.size() - left.size() == before),
+              Code.DRAIN,
+              Next.kubectl("get pods,poddisruptionbudgets -A")
+                  .as("a pod that you delete yourself counts as restarted")
+                  .thenApply());
+    }
+  }
+
+  private static String owner(PodInfo pod) {
+    return pod.namespace()
+        + "/"
+        + pod.owner().map(it -> it.kind() + "/" + it.name()).orElse(pod.name());
+  }
+
+  /// One that a budget holds keeps no other waiting.
+  private Optional<String> advance(List<Workload> left) {
+    List<String> missing = new ArrayList<>();
+    long busy = left.stream().filter(it -> it.busy).count();
+    for (Workload workload : List.copyOf(left)) {
+      if (workload.busy || busy < AT_ONCE) {
+        busy -= workload.busy ? 1 : 0;
+        workload.advance().ifPresentOrElse(missing::add, () -> left.remove(workload));
+        busy += workload.busy ? 1 : 0;
+      }
+    }
+    return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", missing));
+  }
+
+  private final class Workload {
+    private final Deque<PodInfo> waiting;
+    private final List<PodInfo> going = new ArrayList<>();
+    private final PodInfo any;
+    private final int atOnce;
+
+    /// So many of its pods were not ready before.
+    private final long spared;
+
+    private boolean busy;
+
+    Workload(List<PodInfo> pods, long spared) {
+      this.waiting = new ArrayDeque<>(pods);
+      this.any = pods.getFirst();
+      this.atOnce = any.isOfDaemonSet() ? Math.max(1, pods.size() / 10) : 1;
+      this.spared = spared;
+    }
+
+    /// @return what it waits for; empty when it is done
+    Optional<String> advance() {
+      if (!going.isEmpty()) {
+        // One more look after the last is gone: by then its controller has counted.
+        going.removeIf(api.pods()::isGone);
+        return Optional.of("a pod of " + any.workload() + " has not ended");
+      }
+      if (any.isReplica() || any.isOfDaemonSet()) {
+        Workloads.Replicas now = api.workloads().of(any.namespace(), any.owner().orElseThrow());
+        if (now.ready() < now.wanted() - spared) {
+          return Optional.of(
+              "%s: %d of %d pods are ready".formatted(any.workload(), now.ready(), now.wanted()));
+        }
+      }
+      busy = false;
+      if (waiting.isEmpty()) {
+        return Optional.empty();
+      }
+      while (!waiting.isEmpty() && going.size() < atOnce) {
+        PodInfo pod = waiting.getFirst();
+        Optional<RefusedEviction> refused =
+            api.pods().isGone(pod) ? Optional.empty() : api.pods().evict(pod);
+        if (refused.isPresent()) {
+          return Optional.of(pod.fullName() + " is not evicted: " + refused.get().why());
+        }
+        busy = true;
+        going.add(waiting.removeFirst());
+        evicted.add(pod);
+      }
+      return Optional.of("a pod of " + any.workload() + " has not ended");
+    }
+  }
+
+  /// Waiting was looking.
+  @Override
+  public void verify(Progress progress) {}
+
+  @Override
+  public boolean onlyWaits() {
+    return true;
+  }
+}

@@ -1,0 +1,78 @@
+package io.kubegraft.graft.certificates;
+
+import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.call.EtcdCallException;
+import io.kubegraft.observe.host.EncryptionFile;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import io.kubegraft.view.run.Progress;
+import java.util.List;
+
+/// Has all stored again that etcd has under an encryption key which goes at this stage.
+record Reencryption(
+    LiveCluster cluster, Host host, TrustAction.Pair own, Rotation rotation, Stage stage)
+    implements Work {
+
+  private EncryptionFile file() {
+    return KeyTurn.original(new TrustFiles(host), own, rotation);
+  }
+
+  /// Keys of etcd, by its own word.
+  List<String> stale() {
+    try {
+      return cluster
+          .etcd()
+          .keysWith(cluster.etcd().state(), file().unreadableAt(stage, rotation))
+          .stream()
+          .map(Reported::line)
+          .toList();
+    } catch (EtcdCallException e) {
+      throw new StepException(
+          Code.ROTATION,
+          "etcd's values can't be read: " + e.getMessage(),
+          Next.kubegraft("status").thenApply(),
+          e);
+    }
+  }
+
+  @Override
+  public boolean check() {
+    return stale().isEmpty();
+  }
+
+  @Override
+  public String act(Progress progress) {
+    List<String> refused = cluster.api().storedObjects().rewrite(file().resources(), progress::at);
+    if (!refused.isEmpty() && !check()) {
+      throw new StepException(
+          Code.ROTATION,
+          "the API server has refused to store these again:" + Many.lines(refused),
+          Next.words("let them be changed, or delete them").thenApply());
+    }
+    return "stored again";
+  }
+
+  @Override
+  public void verify(Progress progress) {
+    List<String> left = stale();
+    if (!left.isEmpty()) {
+      throw new StepException(
+          Code.ROTATION,
+          "etcd still has these under the key that goes:" + Many.lines(left),
+          Next.words("if the API no longer has them, delete them with etcdctl del").thenApply());
+    }
+  }
+
+  @Override
+  public boolean onlyWaits() {
+    return true;
+  }
+}

@@ -1,0 +1,59 @@
+package io.kubegraft.observe.host;
+
+import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Reads where a control plane has its service account key or its encryption key.
+public final class SharedKeyProbe {
+
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private SharedKeyProbe() {}
+
+  public static SharedKey read(Host host, Rotated what) {
+    Map<String, String> facts = new HashMap<>();
+    host.must(
+            Script.of("find the " + what.inWords(), "observe/host/shared-key.sh")
+                .arguments(List.of(what.from()))
+                .then(what.id().replace('-', '_') + " \"$1\""),
+            LIMIT)
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> facts.put(parts[0], Reported.line(parts[1])));
+    String path = facts.getOrDefault("path", "");
+    return what == Rotated.ENCRYPTION_KEY
+        ? encryption(host, path)
+        : new SharedKey(
+            path,
+            facts.getOrDefault("public", ""),
+            facts.getOrDefault("digest", ""),
+            false,
+            Optional.ofNullable(facts.get("obstacle")));
+  }
+
+  private static SharedKey encryption(Host host, String path) {
+    if (path.isEmpty()) {
+      return SharedKey.unfit(
+          "its API server has no --encryption-provider-config, so nothing is encrypted");
+    }
+    try {
+      EncryptionFile file =
+          EncryptionFile.of(
+              host.readText(path + Rotated.ENCRYPTION_KEY.from())
+                  .or(() -> host.readText(path))
+                  .orElseThrow(() -> new IllegalArgumentException("is not on the host")));
+      return new SharedKey(path, "", file.digest(), file.keepsName(), Optional.empty());
+    } catch (IllegalArgumentException e) {
+      return SharedKey.unfit(path + " " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package io.kubegraft.operation.certificates;
+
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.NameOrder;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.inventory.Role;
+import io.kubegraft.observe.api.AccountTokens;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.SharedKeyProbe;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.certificates.RotationRequest;
+import io.kubegraft.plan.certificates.Rounds;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Next;
+import io.kubegraft.session.Operation;
+import io.kubegraft.session.Session;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Replaces a CA or a key of a cluster that works.
+public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> {
+
+  @Override
+  public Rounds.Found survey(Session session) {
+    KubeApi api = session.cluster().api();
+    Rotated what = wanted.what();
+    CertificateSurvey certificates =
+        CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks());
+    SortedMap<String, SharedKey> keys = new TreeMap<>(NameOrder.COUNTED);
+    session.spec().with(Role.CONTROL_PLANE).stream()
+        .map(HostSpec::name)
+        .filter(host -> !what.isCa() && certificates.controlPlanes().contains(host))
+        .forEach(host -> keys.put(host, SharedKeyProbe.read(session.fleet().host(host), what)));
+    return new Rounds.Found(
+        session.cluster().read(),
+        certificates,
+        Renew.leaders(api),
+        api.rotations().all(),
+        keys,
+        what == Rotated.CA || what == Rotated.SERVICE_ACCOUNT_KEY
+            ? api.pods().asking(podsBefore(api)).ready()
+            : List.of(),
+        what == Rotated.SERVICE_ACCOUNT_KEY
+            ? api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList()
+            : List.of());
+  }
+
+  /// When the service account key turns round, all pods are old again.
+  private Optional<Instant> podsBefore(KubeApi api) {
+    boolean turns =
+        api.rotations()
+            .of(wanted.what())
+            .filter(it -> !wanted.goesOnWith(it).equals(it))
+            .isPresent();
+    return api.rotations()
+        .podsBefore(Rotation.configMap(wanted.what()))
+        .filter(_ -> wanted.what().isCa() || !turns);
+  }
+
+  @Override
+  public Plan plan(ClusterSpec spec, Rounds.Found found) {
+    return Rounds.plan(spec, found, wanted);
+  }
+
+  @Override
+  public ClusterState state(Rounds.Found found) {
+    return found.state();
+  }
+
+  @Override
+  public boolean waitsForRestarts() {
+    return true;
+  }
+
+  @Override
+  public boolean goesOnDuringARotation() {
+    return true;
+  }
+
+  @Override
+  public Next then(Plan plan) {
+    return plan.steps().getLast().action() instanceof TrustAction.Gate gate
+            && gate.stage() == Rotation.Stage.READY
+        ? Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")
+            .as("when you have seen to the notes of the plan")
+        : Next.none();
+  }
+}

@@ -1,0 +1,224 @@
+package io.kubegraft.plan.certificates;
+
+import io.kubegraft.cluster.CaChange;
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.plan.certificates.Rotating.Task;
+import io.kubegraft.plan.step.CaReaders;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.CertificateAction.Signer;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The cluster's CA, or etcd's.
+final class RotatingCa implements Rotating {
+
+  private final CertificateSurvey survey;
+  private final Rotation rotation;
+  private final List<String> core;
+  private final String coordinator;
+  private final CaChange change;
+
+  /// @param core by the inventory: what a worker says of itself gets it no key
+  RotatingCa(CertificateSurvey survey, Rotation rotation, List<String> core, String coordinator) {
+    this.survey = survey;
+    this.rotation = rotation;
+    this.core = core;
+    this.coordinator = coordinator;
+    String inUse =
+        survey
+            .of(coordinator)
+            .of(isEtcds() ? CertificateUse.APISERVER_ETCD_CLIENT : CertificateUse.APISERVER)
+            .flatMap(it -> it.issuer().stream())
+            .findFirst()
+            .orElse("");
+    // Until it is made, the new one is a CA that nobody has.
+    this.change =
+        core.stream()
+            .flatMap(host -> CaChange.of(rotation, survey.of(host)).stream())
+            .findFirst()
+            .orElse(rotation.back() ? new CaChange(inUse, "new") : new CaChange("new", inUse));
+  }
+
+  private boolean isEtcds() {
+    return rotation.what() == Rotated.ETCD_CA;
+  }
+
+  @Override
+  public List<Refusal> refusals() {
+    List<String> why = new ArrayList<>();
+    if (holders().isEmpty()) {
+      why.add("no control plane and no etcd host has its key: it is replaced where it was issued");
+    }
+    survey
+        .hosts()
+        .forEach((host, has) -> obstacle(host, has).ifPresent(what -> why.add(host + ": " + what)));
+    return why.isEmpty()
+        ? List.of()
+        : List.of(
+            new Refusal(
+                Code.ROTATION,
+                "the " + rotation.what().inWords() + " can't be rotated:" + Many.lines(why),
+                Next.kubegraft("certs").as("shows what each host has")));
+  }
+
+  private Optional<String> obstacle(String host, HostCertificates has) {
+    Optional<HostCertificate> own = has.signing(change.both());
+    if (own.filter(ca -> !ca.issuer().equals(Optional.of(ca.publicKey()))).isPresent()) {
+      return Optional.of(
+          "another CA has signed " + own.get().path() + ", and must sign the next one");
+    }
+    if (!isEtcds() && has.isControlPlane() && own.isEmpty() && !holders().isEmpty()) {
+      return Optional.of("this control plane does not have its key");
+    }
+    for (HostCertificate it : change.toReplace(has)) {
+      if (it.use().isOfEtcd() != isEtcds() || it.use() == CertificateUse.FRONT_PROXY_CLIENT) {
+        return Optional.of("it has also signed " + it.path() + ", which should have its own CA");
+      }
+      if (isEtcds() && !core.contains(host)) {
+        return Optional.of("a pod network asks etcd with " + it.path());
+      }
+      if (!it.hasKey()) {
+        return Optional.of(it.keyPath() + " does not have the key of " + it.path());
+      }
+    }
+    return Optional.ofNullable(has.trust().obstacles().get(rotation.what()));
+  }
+
+  @Override
+  public List<Stage> stages() {
+    boolean use = !rotation.back() || rotation.used();
+    return Stream.of(Stage.TRUST, Stage.USE, Stage.READY, Stage.SERVE, Stage.DROP)
+        .filter(stage -> stage == Stage.TRUST ? !rotation.back() : stage != Stage.USE || use)
+        .toList();
+  }
+
+  @Override
+  public List<Pair> holders() {
+    return core.stream()
+        .flatMap(host ->
+            survey.of(host).signing(change.both()).stream()
+                .map(ca -> new Pair(host, ca.path(), ca.keyPath())))
+        .toList();
+  }
+
+  @Override
+  public Optional<Task> task(String host, Stage stage) {
+    HostCertificates has = survey.of(host);
+    List<String> places =
+        has.trust().with(change.both()).map(HostTrust.Place::path).distinct().toList();
+    if (places.isEmpty() || (isEtcds() && !core.contains(host))) {
+      return Optional.empty();
+    }
+    CaReaders readers = CaReaders.of(has, change.both());
+    return switch (stage) {
+      case TRUST ->
+          Optional.of(
+              new Task(
+                  "trust both CAs",
+                  places,
+                  List.of(),
+                  readers,
+                  change.distrusting(has).isPresent()));
+      case USE -> Optional.of(signing(host, false, "certificates of clients by "));
+      case SERVE ->
+          Optional.of(signing(host, true, "certificates of servers by "))
+              .filter(task -> core.contains(host) && !task.items().isEmpty());
+      case DROP ->
+          Optional.of(
+              new Task(
+                  "trust only " + rotation.keptInWords(),
+                  places,
+                  List.of(),
+                  readers,
+                  has.trust().with(List.of(change.dropped())).findAny().isPresent()));
+      default -> Optional.empty();
+    };
+  }
+
+  /// Before the last round the servers keep theirs; in it, whatever else is left comes along.
+  private Task signing(String host, boolean last, String words) {
+    HostCertificates has = survey.of(host);
+    Pair holder =
+        holders().stream().min(Comparator.comparing(it -> !it.host().equals(host))).orElseThrow();
+    Optional<Signer> signer = Optional.of(new Signer(holder.host(), holder.key()));
+    List<HostCertificate> old =
+        change.toReplace(has).stream().filter(it -> last || !it.use().isOfAServer()).toList();
+    List<Item> items =
+        old.stream()
+            .map(it ->
+                new Item(it.use(), it.path(), signer, RenewalRequest.ALL.daysOf(it, survey.now())))
+            .toList();
+    return new Task(
+        words + rotation.keptInWords(),
+        !last && holder.host().equals(host) ? List.of(holder.key()) : List.of(),
+        items,
+        new CaReaders(DueCertificates.restarts(has, items), false, false),
+        !items.isEmpty());
+  }
+
+  @Override
+  public List<TrustAction> before(Stage stage, Pair source) {
+    boolean changed =
+        stage == Stage.USE ? !rotation.back() : stage == Stage.LATE || stage == Stage.FORGET;
+    return isEtcds() || !changed
+        ? List.of()
+        : survey.of(coordinator).signing(change.both()).stream()
+            .<TrustAction>map(ca -> new TrustAction.Publish(ca.path()))
+            .toList();
+  }
+
+  @Override
+  public Optional<Stage> podsAfter() {
+    return Optional.of(Stage.TRUST).filter(_ -> !isEtcds() && !rotation.back());
+  }
+
+  @Override
+  public List<Note> beforeTheEnd() {
+    if (isEtcds()) {
+      return List.of(
+          new Note(
+              "after --finish etcd accepts only certificates of %s. Before that, give new ones to whatever else asks etcd, such as backups and monitoring"
+                  .formatted(rotation.keptInWords())));
+    }
+    List<Note> notes = new ArrayList<>();
+    notes.add(
+        new Note(
+            "after --finish only kubeconfigs with %s work. Before that, copy admin.conf anew to where you use it (Kubespray: artifacts/admin.conf), and give its CAs and new certificates to people and programs outside the cluster"
+                .formatted(rotation.keptInWords()),
+            List.of(),
+            Next.on(coordinator, "cat /etc/kubernetes/admin.conf").as("after round 2")));
+    List<String> copies = new ArrayList<>();
+    survey
+        .hosts()
+        .forEach((host, has) -> {
+          has.all().stream()
+              .filter(it -> it.isOfAUser() && it.issuer().equals(Optional.of(change.dropped())))
+              .forEach(it -> copies.add(it.path() + " on " + host));
+          has.mounts().keySet().stream()
+              .filter(pod -> !pod.equals("kube-vip"))
+              .forEach(pod -> copies.add("the static pod " + pod + " on " + host));
+        });
+    if (!copies.isEmpty()) {
+      notes.add(
+          new Note("these have admin.conf as it was, and are not changed: " + Many.names(copies)));
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,403 @@
+package io.kubegraft.plan.certificates;
+
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Replaces a CA or a key, stage by stage. A gate stands before each stage, and waits for all of
+/// the one before. Control planes and etcd hosts go one after the other, then workers side by side.
+public final class Rounds {
+
+  /// @param leaders host names of those whose controller manager or scheduler has the lease
+  /// @param keys by control plane, if a key is rotated
+  /// @param pods that ask the API, and have not been restarted for this rotation
+  /// @param tokenSecrets names of the Secrets that have a token
+  public record Found(
+      ClusterState state,
+      CertificateSurvey certificates,
+      Set<String> leaders,
+      List<Rotation> rotations,
+      SortedMap<String, SharedKey> keys,
+      List<PodInfo> pods,
+      List<String> tokenSecrets) {
+
+    Optional<Rotation> rotation(Rotated what) {
+      return rotations.stream().filter(it -> it.what() == what).findFirst();
+    }
+  }
+
+  private static final List<List<Phase>> PHASES =
+      List.of(
+          List.of(Phase.TRUST, Phase.TRUST_NODES, Phase.TRUST_PODS),
+          List.of(Phase.USE, Phase.USE_NODES, Phase.USE_REST),
+          List.of(Phase.DROP, Phase.DROP_NODES, Phase.DROP_REST));
+
+  private final ClusterSpec spec;
+  private final Found found;
+  private final RotationRequest wanted;
+  private final RotationAdmission admission;
+  private final CertificateSurvey survey;
+  private final String coordinator;
+  private final Rotation rotation;
+  private final Rotating rotating;
+  private final List<Pair> holders;
+  private final StepList steps = new StepList();
+  private final List<Note> notes = new ArrayList<>();
+
+  /// Workers that can't be read: those that it waits for, and those that it goes on without.
+  private final List<String> awaited;
+
+  private final List<String> absent;
+
+  /// Hosts that have a step already: the later stages follow there, whatever their marks say.
+  private final Set<String> moved = new HashSet<>();
+
+  private List<Step> last = List.of();
+
+  private Rounds(ClusterSpec spec, Found found, RotationRequest wanted) {
+    this.spec = spec;
+    this.found = found;
+    this.wanted = wanted;
+    this.admission = new RotationAdmission(spec, found, wanted);
+    this.survey = found.certificates();
+    this.coordinator = found.state().api().coordinator();
+    this.rotation =
+        found
+            .rotation(wanted.what())
+            .map(wanted::goesOnWith)
+            .orElse(Rotation.begun(wanted.what(), ""));
+    this.rotating =
+        wanted.what().isCa()
+            ? new RotatingCa(
+                survey,
+                rotation,
+                survey.hosts().keySet().stream().filter(admission::isCore).toList(),
+                coordinator)
+            : new RotatingKey(survey, rotation, found.keys(), found.tokenSecrets());
+    List<String> unread =
+        survey.unread().keySet().stream()
+            .filter(host -> admission.concernsWorkers() && takesPart(host))
+            .toList();
+    this.holders = rotating.holders();
+    this.awaited = unread.stream().filter(host -> !wanted.without().contains(host)).toList();
+    this.absent = unread.stream().filter(wanted.without()::contains).toList();
+  }
+
+  public static Plan plan(ClusterSpec spec, Found found, RotationRequest wanted) {
+    Optional<Refusal> refusal = new RotationAdmission(spec, found, wanted).refusal();
+    if (refusal.isPresent()) {
+      return Plan.refused(refusal.get());
+    }
+    if (wanted.finish() && found.rotation(wanted.what()).isEmpty()) {
+      return new Plan(List.of(), List.of(), List.of(), List.of(), new TreeSet<>())
+          .with(new Note("no rotation of the " + wanted.what().inWords() + " is under way"));
+    }
+    return new Rounds(spec, found, wanted).plan();
+  }
+
+  /// After the end, only those that it has ended without.
+  private boolean takesPart(String host) {
+    return rotation.isUnderWay()
+        || (rotation.reached() == Stage.LATE && rotation.absent().contains(host));
+  }
+
+  private Plan plan() {
+    List<Refusal> refusals = rotating.refusals();
+    if (!refusals.isEmpty()) {
+      return Plan.refused(refusals.getFirst());
+    }
+    if (!found.rotation(wanted.what()).equals(Optional.of(rotation))) {
+      once(
+          Phase.TRUST,
+          new TrustAction.Begin(wanted.what(), rotation.back()),
+          "so any run can go on");
+    }
+    keys();
+    boolean finishing = wanted.finish() || !rotation.canTurn();
+    for (Stage stage : rotating.stages()) {
+      if (stage.round() == 3 && !finishing) {
+        break;
+      }
+      if (stage == Stage.READY && finishing && rotation.canTurn() && isEarly()) {
+        return Plan.refused(
+            new Refusal(
+                Code.ROTATION,
+                "round 2 is not finished, so "
+                    + rotation.droppedInWords()
+                    + " can't be dropped yet",
+                Next.kubegraft(
+                    "certs rotate " + wanted.what().id() + (rotation.back() ? " --back" : ""))));
+      }
+      if (isAhead(stage) && stage.round() > 1 && !awaited.isEmpty()) {
+        return done();
+      }
+      stage(stage);
+    }
+    if (finishing && awaited.isEmpty()) {
+      end();
+    }
+    return done();
+  }
+
+  /// This run's own connections would end with what is dropped, if it has only just replaced it.
+  private boolean isEarly() {
+    return isAhead(Stage.READY) || moved.stream().anyMatch(admission::isCore);
+  }
+
+  private boolean isAhead(Stage stage) {
+    return rotation.reached().isBefore(stage);
+  }
+
+  private boolean hasMark(String host, Stage stage) {
+    return survey.of(host).trust().marks().contains(rotation.mark(stage));
+  }
+
+  /// Who has both keys already, or else makes the new one.
+  private Pair source() {
+    return holders.stream()
+        .min(Comparator.comparing(it -> !hasMark(it.host(), Stage.KEYS)))
+        .orElseThrow();
+  }
+
+  private void keys() {
+    Pair source = source();
+    for (Pair holder : holders) {
+      if (rotation.canTurn() && !hasMark(holder.host(), Stage.KEYS)) {
+        last =
+            List.of(
+                steps
+                    .in(Phase.TRUST)
+                    .add(
+                        holder.host(),
+                        new TrustAction.Keys(wanted.what(), holder, source),
+                        "nothing uses it yet",
+                        last));
+      }
+    }
+  }
+
+  private void stage(Stage stage) {
+    Map<String, Rotating.Task> ofCore = tasks(stage, true);
+    Map<String, Rotating.Task> ofWorkers = tasks(stage, false);
+    boolean any = !ofCore.isEmpty() || !ofWorkers.isEmpty();
+    // The last round is checked again whenever it is taken up.
+    if (isAhead(stage) || (any && stage == rotation.reached() && stage.round() == 3)) {
+      gate(stage);
+    }
+    ofCore.forEach((host, task) -> last = List.of(turn(host, stage, task)));
+    List<Step> workers = new ArrayList<>();
+    ofWorkers.forEach((host, task) -> workers.add(turn(host, stage, task)));
+    last = workers.isEmpty() ? last : workers;
+    moved.addAll(ofCore.keySet());
+    moved.addAll(ofWorkers.keySet());
+    rotating
+        .podsAfter()
+        .filter(after ->
+            stage == after
+                ? any
+                    || !stage.isBefore(rotation.reached())
+                    || (!found.pods().isEmpty() && rotation.canTurn())
+                : stage == Stage.USE && after == Stage.TRUST && isLate(workers))
+        .ifPresent(_ -> pods(stage));
+  }
+
+  /// Their pods were not there to be restarted.
+  private boolean isLate(List<Step> workers) {
+    return !isAhead(Stage.USE)
+        && workers.stream().anyMatch(step -> !hasMark(step.host(), Stage.TRUST));
+  }
+
+  /// Those that have the key first: they sign for the others. Of these the holder of a lease last.
+  private Map<String, Rotating.Task> tasks(Stage stage, boolean core) {
+    Set<String> signers = holders.stream().map(Pair::host).collect(Collectors.toSet());
+    Map<String, Rotating.Task> tasks = new LinkedHashMap<>();
+    survey.hosts().keySet().stream()
+        .filter(host -> admission.isCore(host) == core && takesPart(host))
+        .sorted(
+            Comparator.comparing((String host) -> !signers.contains(host))
+                .thenComparing(host -> found.leaders().contains(survey.of(host).hostname())))
+        .forEach(host ->
+            rotating
+                .task(host, stage)
+                .filter(task -> isDue(host, stage, task))
+                .ifPresent(task -> tasks.put(host, task)));
+    return tasks;
+  }
+
+  private boolean isDue(String host, Stage stage, Rotating.Task task) {
+    boolean passed = stage.isBefore(rotation.reached());
+    if (admission.isCore(host) && passed && !rotation.canTurn()) {
+      // An earlier stage would bring back what is dropped.
+      return stage == Stage.SERVE;
+    }
+    // A worker that comes late learns of both in the step that replaces its certificates.
+    boolean merged = !admission.isCore(host) && stage == Stage.TRUST && passed;
+    return !merged && (task.undone() || moved.contains(host) || !hasMark(host, stage));
+  }
+
+  private Step turn(String host, Stage stage, Rotating.Task task) {
+    boolean core = admission.isCore(host);
+    return steps
+        .in(phase(stage, core ? 0 : 1))
+        .add(
+            host,
+            new TrustAction.Turn(
+                wanted.what(),
+                stage,
+                task.headline() + task.readers().inWords(),
+                source(),
+                holders.stream().filter(it -> it.host().equals(host)).findFirst(),
+                spec.host(host).orElseThrow().nodeName(),
+                task.files(),
+                task.items(),
+                task.readers(),
+                List.of(coordinator),
+                core),
+            task.readers().disruption(host),
+            "round " + stage.round() + " of 3",
+            last);
+  }
+
+  /// @param part of the round: servers, workers, the rest
+  private static Phase phase(Stage stage, int part) {
+    return PHASES.get(stage.round() - 1).get(part);
+  }
+
+  private void gate(Stage stage) {
+    Phase phase = phase(stage, stage == Stage.READY || !stage.isBefore(Stage.LATE) ? 2 : 0);
+    for (TrustAction action : rotating.before(stage, source())) {
+      once(
+          stage == Stage.USE ? Phase.TRUST_PODS : phase,
+          action,
+          "round " + (stage == Stage.USE ? 1 : stage.round()) + " of 3");
+    }
+    once(
+        phase,
+        new TrustAction.Gate(
+            wanted.what(),
+            stage,
+            source(),
+            survey.hosts().keySet().stream()
+                .filter(host -> wanted.what().isCa() && rotating.task(host, Stage.DROP).isPresent())
+                .toList(),
+            absent),
+        "by a fresh look");
+  }
+
+  private void pods(Stage stage) {
+    last =
+        List.of(
+            PodRestarts.step(
+                steps.in(phase(stage, 2)),
+                coordinator,
+                new TrustAction.RestartPods(
+                    Optional.of(wanted.what()),
+                    wanted.what().isCa() ? survey.of(coordinator).trust().rootCa() : "",
+                    wanted.eviction()),
+                found.pods(),
+                last));
+  }
+
+  /// A worker that was off has no token that lasts; but it has certificates.
+  private void end() {
+    if (!absent.isEmpty() && wanted.what().isCa()) {
+      if (isAhead(Stage.LATE)) {
+        gate(Stage.LATE);
+      }
+      notes.add(
+          new Note(
+              "locked out until this command is run again when they are on: "
+                  + Many.names(absent)));
+      return;
+    }
+    if (isAhead(Stage.FORGET)) {
+      gate(Stage.FORGET);
+    }
+    List<Step> before = last;
+    last =
+        holders.stream()
+            .map(holder ->
+                steps
+                    .in(Phase.DROP_REST)
+                    .add(
+                        holder.host(),
+                        new TrustAction.Forget(wanted.what(), holder),
+                        "nothing needs them",
+                        before))
+            .toList();
+    once(Phase.DROP_REST, new TrustAction.End(wanted.what()), "the rotation is over");
+  }
+
+  private void once(Phase phase, TrustAction action, String why) {
+    last = List.of(steps.in(phase).add(coordinator, action, why, last));
+  }
+
+  private Plan done() {
+    Optional<Refusal> held = PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction());
+    if (held.isPresent()) {
+      return Plan.refused(held.get());
+    }
+    List<LeftOut> leftOut = new ArrayList<>();
+    survey
+        .unread()
+        .forEach((host, why) -> {
+          if (awaited.contains(host)) {
+            leftOut.add(
+                new LeftOut(
+                    host,
+                    why.code(),
+                    "no round ends without it, and it can't be read: " + why.what(),
+                    why.next()
+                        .thenApply()
+                        .then(
+                            Next.applyWith("--without " + String.join(",", awaited))
+                                .as("if it stays off"))));
+          }
+        });
+    if (rotation.canTurn()) {
+      notes.addAll(rotating.beforeTheEnd());
+    }
+    if (rotation.canTurn() && !wanted.finish()) {
+      notes.add(
+          new Note(
+              "%s works until --finish; until then %s. Do not run Kubespray or kubeadm meanwhile"
+                  .formatted(
+                      rotation.droppedInWords(),
+                      rotation.back()
+                          ? "the same command without --back uses it again"
+                          : "--back returns to it"),
+              List.of(),
+              Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")));
+    }
+    DueCertificates.alone(steps.all(), found.state()).ifPresent(notes::add);
+    return new Plan(steps.all(), List.of(), leftOut, notes, DueCertificates.opens(spec, steps));
+  }
+}

@@ -1,0 +1,309 @@
+package io.kubegraft.plan.step;
+
+import static io.kubegraft.plan.step.Handling.Guarded.ALWAYS;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS_WITH_PATIENCE;
+import static io.kubegraft.plan.step.Handling.Lane.ALONE;
+import static io.kubegraft.plan.step.Handling.Lane.OPEN;
+import static io.kubegraft.plan.step.Handling.Lane.PROXIES;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.plan.step.CertificateAction.Batch;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.CertificateAction.Longer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a step does to whom a cluster that works trusts: for a rotation, or for a longer CA.
+public sealed interface TrustAction extends Action {
+
+  private static Handling quiet(String kind) {
+    return new Handling(kind, OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+  }
+
+  private static Handling onHost(String kind, boolean core) {
+    return core
+        ? new Handling(kind, ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+        : new Handling(kind, PROXIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+  }
+
+  private static List<PlannedFile> changed(Stream<String> paths) {
+    return paths.distinct().map(path -> new PlannedFile(path, "kubegraft", "changed", 0)).toList();
+  }
+
+  /// The files of what is rotated, on a host that has its key.
+  ///
+  /// @param path of its certificate or public half; empty if it has none
+  record Pair(String host, String path, String key) {}
+
+  /// Notes in the cluster that a rotation begins, or turns round.
+  record Begin(Rotated what, boolean back) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("rotation");
+    }
+
+    @Override
+    public String inWords() {
+      return "note in ConfigMap %s that the %s %s stays"
+          .formatted(Rotation.configMap(what), back ? "old" : "new", what.inWords());
+    }
+  }
+
+  /// Puts the old key and the new one beside the one in use.
+  ///
+  /// @param donor where they come from; the host itself if it makes the new one
+  record Keys(Rotated what, Pair own, Pair donor) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("new-key");
+    }
+
+    @Override
+    public String inWords() {
+      return (own.equals(donor)
+              ? "make a new " + what.inWords()
+              : "copy the new " + what.inWords() + " from " + donor.host())
+          + ", beside "
+          + own.key();
+    }
+
+    @Override
+    public List<String> others() {
+      return List.of(donor.host());
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return changed(Stream.of(own.key() + what.from(), own.key() + what.to()));
+    }
+  }
+
+  /// Looks afresh whether a stage may begin, and notes in the cluster that it has.
+  ///
+  /// @param hosts that are looked at
+  /// @param absent workers that it goes on without
+  record Gate(Rotated what, Stage stage, Pair source, List<String> hosts, List<String> absent)
+      implements TrustAction {
+    public Gate {
+      hosts = List.copyOf(hosts);
+      absent = List.copyOf(absent);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("round", OPEN, ALWAYS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return switch (stage) {
+        case KEYS, TRUST -> "begin round 1: all trust both";
+        case USE -> "begin round 2, if round 1 is finished everywhere";
+        case TOKENS -> "go on with the holders of tokens";
+        case READY -> "check that round 2 is finished everywhere, and stop";
+        case SERVE -> "begin round 3; from here on there is no way back";
+        case DROP, TIDY -> "check that nothing depends on the one that goes; it can't come back";
+        case RENAME -> "go on with the name that Kubespray gives the key";
+        case LATE -> "note that it has ended without " + Many.names(absent);
+        case FORGET -> "note that it is finished everywhere";
+      };
+    }
+
+    @Override
+    public List<String> others() {
+      return Stream.concat(Stream.of(source.host()), hosts.stream()).distinct().toList();
+    }
+  }
+
+  /// Brings one host to a stage.
+  ///
+  /// @param source has the copies of both
+  /// @param own if the host has the key
+  /// @param node its name in the cluster
+  /// @param files that have the CA or the key
+  /// @param items certificates that the CA which stays signs
+  /// @param through control planes, of which any one tells of leases
+  record Turn(
+      Rotated what,
+      Stage stage,
+      String headline,
+      Pair source,
+      Optional<Pair> own,
+      String node,
+      List<String> files,
+      List<Item> items,
+      CaReaders readers,
+      List<String> through,
+      boolean core)
+      implements TrustAction {
+    public Turn {
+      files = List.copyOf(files);
+      items = List.copyOf(items);
+      through = List.copyOf(through);
+    }
+
+    public Batch batch() {
+      return new Batch(items, readers.programs());
+    }
+
+    @Override
+    public Handling handling() {
+      return onHost(stage.round() == 1 ? "trust" : stage.round() == 2 ? "use" : "drop", core);
+    }
+
+    @Override
+    public List<String> details() {
+      return Stream.concat(files.stream(), items.stream().map(Item::inWords)).toList();
+    }
+
+    @Override
+    public String inWords() {
+      return headline + (details().isEmpty() ? "" : ": " + String.join("; ", details()));
+    }
+
+    @Override
+    public List<String> others() {
+      return Stream.of(Stream.of(source.host()), batch().signers(), through.stream())
+          .flatMap(all -> all)
+          .distinct()
+          .toList();
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return changed(Stream.concat(files.stream(), items.stream().map(Item::path)));
+    }
+  }
+
+  /// Replaces a host's copies of CAs by those that last longer.
+  record Spread(
+      List<Longer> cas, List<String> files, CaReaders readers, List<String> through, boolean core)
+      implements TrustAction {
+    public Spread {
+      cas = List.copyOf(cas);
+      files = List.copyOf(files);
+      through = List.copyOf(through);
+    }
+
+    @Override
+    public Handling handling() {
+      return onHost("longer-ca", core);
+    }
+
+    @Override
+    public String headline() {
+      return "put the longer CA in the place of each copy" + readers.inWords();
+    }
+
+    @Override
+    public List<String> details() {
+      return files;
+    }
+
+    @Override
+    public String inWords() {
+      return headline() + ": " + String.join("; ", files);
+    }
+
+    @Override
+    public List<String> others() {
+      return Stream.concat(cas.stream().map(Longer::host), through.stream()).distinct().toList();
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return changed(files.stream());
+    }
+  }
+
+  /// Gives the CAs of a file of its host to nodes that join, and to aggregated servers.
+  record Publish(String path) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("publish-ca");
+    }
+
+    @Override
+    public String inWords() {
+      return "write " + path + " to cluster-info and extension-apiserver-authentication";
+    }
+  }
+
+  /// Evicts the pods that ask the API and were there before.
+  ///
+  /// @param what empty for a longer CA
+  /// @param rootCa the file of its host that pods must get first; empty if only tokens are new
+  record RestartPods(Optional<Rotated> what, String rootCa, Eviction eviction)
+      implements TrustAction {
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "restart-pods", ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "evict the pods whose service account has a role, within their budgets";
+    }
+  }
+
+  /// Has the tokens in Secrets signed by the key that stays.
+  record TokenSecrets(Pair source) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("token-secrets");
+    }
+
+    @Override
+    public String inWords() {
+      return "give new tokens to the Secrets that have one of the key that goes";
+    }
+  }
+
+  /// Has every encrypted object stored with the key that writes.
+  ///
+  /// @param before the stage that needs it
+  record Rewrite(Pair source, Stage before) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return new Handling("rewrite", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "store every encrypted object again, if etcd has one of another key";
+    }
+  }
+
+  /// Deletes the copies that {@link Keys} has made.
+  record Forget(Rotated what, Pair own) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("forget-key");
+    }
+
+    @Override
+    public String inWords() {
+      return "delete the copies beside " + own.key();
+    }
+  }
+
+  record End(Rotated what) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return quiet("rotated");
+    }
+
+    @Override
+    public String inWords() {
+      return "delete ConfigMap " + Rotation.configMap(what);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+# shellcheck shell=sh
+# Whom a host trusts, and the keys that it signs with. Each file is replaced whole, with its owner and mode.
+. ./files.sh
+marks=/var/lib/kubegraft/marks
+
+# from_input FILE: gets what comes on standard input, unless that is nothing.
+from_input() (
+  text=$(mktemp /run/kubegraft-text.XXXXXX)
+  trap 'rm -f "$text"' EXIT
+  cat >"$text"
+  [ -s "$text" ]
+  both "$1" "$1" "$text" "$text"
+)
+
+# trust FILE OLD NEW: in a file of CAs or a kubeconfig. OLD and NEW are base64.
+trust() {
+  if grep -q -e '-BEGIN CERTIFICATE-' "$1"; then
+    if grep -q -e 'PRIVATE KEY-' "$1" || [ "$(certificates_of <"$1")" != "$2" ]; then
+      echo "$1 has a key in it, or has changed meanwhile" >&2
+      exit 1
+    fi
+    echo "$3" | base64 -d | from_input "$1"
+  else
+    grep -qF -e "$2" "$1" || { echo "$1 has changed meanwhile" >&2 && exit 1; }
+    sed -e "s#$2\\([^A-Za-z0-9+/=]\\)#$3\\1#g" -e t -e "s#$2\$#$3#" "$1" | from_input "$1"
+  fi
+}
+
+system_trusts_anew() {
+  if command -v update-ca-trust >/dev/null; then update-ca-trust extract; else update-ca-certificates --fresh; fi >/dev/null
+}
+
+# beside FILE END: FILE$END gets what comes on standard input, and FILE's owner and mode.
+beside() {
+  cp -pL "$1" "$1$2.part"
+  from_input "$1$2.part" || { rm -f "$1$2.part" && exit 1; }
+  mv -f "$1$2.part" "$1$2"
+  sync "${1%/*}" 2>/dev/null || sync
+}
+
+# key_beside FILE END OPTION…: makes a key there by these options of openssl, unless one is there. Prints its public half.
+key_beside() (
+  file=$1 end=$2
+  shift 2
+  [ -e "$file$end" ] || openssl genpkey "$@" 2>/dev/null | beside "$file" "$end"
+  public_of <"$file$end" | grep .
+)
+
+# signer CA KEY END…: CA.kubegraft-signer is the copy of the CA whose key is in use.
+signer() (
+  ca=$1 key=$2
+  shift 2
+  for end; do
+    [ "$(public_of <"$key")" != "$(public_of <"$key$end")" ] || { beside "$ca" .kubegraft-signer <"$ca$end" && exit; }
+  done
+  echo "$key is neither the old key nor the new one" >&2
+  exit 1
+)
+
+# sweep CA: Kubespray's hosts have each other's certificates of etcd, and it would hand those out again.
+sweep() {
+  for file in "${1%/*}"/member-*.pem "${1%/*}"/admin-*.pem "${1%/*}"/node-*.pem; do
+    case $file in *-key.pem) continue ;; esac
+    [ -f "$file" ] && [ ! -L "$file" ] || continue
+    [ "$(openssl x509 -noout -issuer_hash -in "$file")" != "$(openssl x509 -noout -subject_hash -in "$2")" ] ||
+      rm -f "${file%.pem}-key.pem" "$file"
+  done
+}
+
+# accepted_cas ADDRESS: the names of the CAs whose clients that server asks for.
+accepted_cas() {
+  timeout 10 openssl s_client -connect "$1" </dev/null 2>/dev/null |
+    sed -n -e '/^Acceptable client certificate CA names/,/^---/!d' -e 's/.*CN *= *\([^,/]*\).*/\1/p'
+}
+
+mark() {
+  mkdir -p $marks
+  for name; do : >"$marks/$name"; done
+  sync $marks 2>/dev/null || sync
+}
+unmark() { for name; do rm -f "$marks/$name"; done; }

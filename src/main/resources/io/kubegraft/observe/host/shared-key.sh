@@ -1,0 +1,23 @@
+# shellcheck shell=sh
+# Where a control plane has the keys that all of them share. One fact a line; of a key it prints no more than a digest.
+. ./credential.sh
+encryption_key() { echo "path $(pod_flag kube-apiserver encryption-provider-config)"; }
+
+# service_account_key END: a copy whose name ends so is the key from before a rotation.
+service_account_key() {
+  key=$(pod_flag kube-apiserver service-account-signing-key-file) public=$(pod_flag kube-apiserver service-account-key-file)
+  echo "path $key"
+  echo "public $public"
+  if [ ! -f "$key" ] || [ ! -f "$public" ]; then
+    echo "obstacle its API server has no files for the key that signs tokens, and for its public half"
+  elif [ "$(grep -v '^ *#' /etc/kubernetes/manifests/kube-apiserver.yaml | grep -o -e --service-account-key-file | wc -l)" -ne 1 ]; then
+    echo "obstacle its API server has --service-account-key-file more than once"
+  elif [ "$(readlink -f "$(pod_flag kube-controller-manager service-account-private-key-file)")" != "$(readlink -f "$key")" ]; then
+    echo "obstacle its controller manager signs tokens with another file than $key"
+  elif ! tr -d '\r\n' <"$public" | grep -qF -e "KEY-----$(public_of <"$key")-----END"; then
+    echo "obstacle $public does not have the PUBLIC KEY of $key, or there is no openssl"
+  else
+    [ ! -e "$key$1" ] || key=$key$1
+    echo "digest $(public_of <"$key" | sha256sum)"
+  fi
+}
