@@ -51,7 +51,7 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "WHAT",
       converter = What.class,
       completionCandidates = Names.class,
-      description = "ca, etcd-ca, service-account-key or encryption-key.")
+      description = "ca, etcd-ca, front-proxy-ca, service-account-key or encryption-key.")
   private Rotated what = Rotated.CA;
 
   @Option(

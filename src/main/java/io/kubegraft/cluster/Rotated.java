@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum Rotated {
   CA("CA"),
   ETCD_CA("CA of etcd"),
+  FRONT_PROXY_CA("CA of the front proxy"),
   SERVICE_ACCOUNT_KEY("service account key"),
   ENCRYPTION_KEY("encryption key");
 
@@ -38,6 +39,19 @@ public enum Rotated {
   }
 
   public boolean isCa() {
-    return this == CA || this == ETCD_CA;
+    return this == CA || this == ETCD_CA || this == FRONT_PROXY_CA;
+  }
+
+  /// Whether workers and pods take part.
+  public boolean concernsWorkers() {
+    return this == CA || this == SERVICE_ACCOUNT_KEY;
+  }
+
+  /// The CA that kubeadm has sign such a certificate.
+  public static Rotated caOf(CertificateUse use) {
+    if (use.isOfEtcd()) {
+      return ETCD_CA;
+    }
+    return use == CertificateUse.FRONT_PROXY_CLIENT ? FRONT_PROXY_CA : CA;
   }
 }

@@ -134,15 +134,24 @@ public record Rotation(
     return (back ? "the new " : "the old ") + what.inWords();
   }
 
-  /// The command that goes on with it.
+  /// The words of the command that goes on with it.
+  public String command() {
+    return "certs rotate "
+        + what.id()
+        + (reached.isBefore(Stage.READY) ? (back ? " --back" : "") : " --finish");
+  }
+
   public Next goesOn() {
-    return Next.kubegraft(
-        "certs rotate "
-            + what.id()
-            + (reached.isBefore(Stage.READY) ? (back ? " --back" : "") : " --finish"));
+    return Next.kubegraft(command());
   }
 
   public String inWords() {
-    return "the rotation of the %s is in round %d of 3".formatted(what.inWords(), reached.round());
+    return "the rotation of the "
+        + what.inWords()
+        + switch (reached) {
+          case READY -> " waits for its last round";
+          case LATE -> " has ended without " + String.join(", ", absent);
+          default -> " is in round " + reached.round() + " of 3";
+        };
   }
 }

@@ -6,9 +6,11 @@ import io.kubegraft.observe.Probed;
 import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;
+import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -231,7 +233,11 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
 
   /// What of the watched a step restarts.
   private synchronized Optional<Watched> restarts(Step step) {
-    return step.disrupts() instanceof Disruption.Restarts(String _, String host)
+    // For certificates, controllers and kubelets restart beside an API server that must go on.
+    boolean named =
+        step.action() instanceof CertificateAction || step.action() instanceof TrustAction;
+    return step.disrupts() instanceof Disruption.Restarts(String what, String host)
+            && (!named || what.contains("kube-apiserver") || what.contains("etcd"))
         ? Optional.ofNullable(servers.get(host)).map(ApiEndpoint::watched)
         : Optional.empty();
   }

@@ -63,7 +63,8 @@ public final class StatusReading {
         session.cluster().api().time().instant(),
         Map.of(),
         SharedSurvey.endpointUse(session.cluster(), state)
-            .flatMap(use -> SingleEndpoint.trouble(state, use)));
+            .flatMap(use -> SingleEndpoint.trouble(state, use)),
+        session.cluster().api().rotations().all());
   }
 
   /// By member ID; where the inventory knows none, the address.

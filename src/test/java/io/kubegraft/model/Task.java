@@ -339,7 +339,7 @@ record Task(
     ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
     Keyring keyring =
         new Keyring(
-            List.of(Rotated.values()).get(random.nextInt(4)),
+            List.of(Rotated.values()).get(random.nextInt(5)),
             random.nextBoolean() ? "key" : "key1");
     cluster.keyring = keyring;
     cluster

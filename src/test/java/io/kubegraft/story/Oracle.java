@@ -83,8 +83,10 @@ final class Oracle implements AutoCloseable {
       // Java trusts only certificates that the store marks as trusted, which keytool does.
       Path trusted = folder.resolve("cas.p12");
       Files.deleteIfExists(trusted);
-      trust(trusted, "etcd", lab.must(host, FILES + "cat $etcd"));
-      trust(trusted, "kubernetes", lab.must(host, FILES + "cat $ca"));
+      String[] cas = lab.must(host, FILES + "cat $etcd $ca").split("(?=-----BEGIN)");
+      for (int i = 0; i < cas.length; i++) {
+        trust(trusted, "ca" + i, cas[i]);
+      }
       return folder;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -51,6 +51,10 @@ final class CaCertificates {
         next.addExtension(last.getExtension(id));
       }
     }
+    // A certificate of version 1 is a CA without saying so; this one is of version 3.
+    if (!next.hasExtension(Extension.basicConstraints)) {
+      next.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+    }
     return signed(next, old.getPublicKey(), signing);
   }
 

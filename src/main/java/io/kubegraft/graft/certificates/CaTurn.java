@@ -98,11 +98,11 @@ final class CaTurn {
     if (signsForPods(has)) {
       signing("");
     }
-    action
-        .own()
+    has.of(CertificateUse.ETCD_SERVER)
         .filter(_ -> rotation.what() == Rotated.ETCD_CA)
-        .ifPresent(
-            own -> files.call("sweep", List.of(own.path(), own.path() + rotation.dropped())));
+        .forEach(member ->
+            files.sweep(
+                member.path(), dropped, has.of(CertificateUse.APISERVER_ETCD_CLIENT).findFirst()));
   }
 
   private boolean signsForPods(HostCertificates has) {
@@ -145,9 +145,7 @@ final class CaTurn {
         hosts,
         host,
         action.batch(),
-        Optional.of(
-            new CertificateFiles.Succession(
-                kept, dropped, Optional.of(action.node()).filter(_ -> !action.core()))));
+        Optional.of(new CertificateFiles.Succession(kept, dropped, action.worker())));
   }
 
   /// A server names the CAs that it trusts in each handshake.
@@ -170,7 +168,10 @@ final class CaTurn {
             .anyMatch(ca -> ca.name().equals(goes) && !change.both().contains(ca.publicKey()));
     for (HostCertificate server : has.all()) {
       boolean ours =
-          server.use().isOfAServer() && server.issuer().filter(change.both()::contains).isPresent();
+          rotation.what() == Rotated.FRONT_PROXY_CA
+              ? server.use() == CertificateUse.APISERVER
+              : server.use().isOfAServer()
+                  && server.issuer().filter(change.both()::contains).isPresent();
       if (ours && server.shown().isEmpty()) {
         return Optional.of("no server answers with " + server.path());
       }

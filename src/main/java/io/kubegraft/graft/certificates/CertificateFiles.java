@@ -10,6 +10,7 @@ import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -34,9 +35,8 @@ record CertificateFiles(
     Function<String, Host> hosts, Host host, Batch batch, Optional<Succession> succession) {
 
   /// In a rotation: one CA signs in the place of another.
-  ///
-  /// @param worker its node's name, if the host is one
-  record Succession(X509Certificate kept, X509Certificate dropped, Optional<String> worker) {}
+  record Succession(
+      X509Certificate kept, X509Certificate dropped, Optional<TrustAction.Worker> worker) {}
 
   /// In memory, and root's alone.
   private static final String FOLDER = "/run/kubegraft-certificates";
@@ -104,9 +104,9 @@ record CertificateFiles(
     Optional<HostCertificate> ca = item.signer().map(_ -> issuer(item, old, found));
     Instant now = Instant.now();
     try {
-      Optional<String> worker = succession.flatMap(Succession::worker);
+      Optional<TrustAction.Worker> worker = succession.flatMap(Succession::worker);
       if (worker.isPresent() && !Reissue.isOfNode(chain.getFirst(), worker.get())) {
-        throw failure(item, "it is not a certificate of the node " + worker.get());
+        throw failure(item, "it is not a certificate of the node " + worker.get().node());
       }
       List<X509Certificate> next = new ArrayList<>();
       next.add(

@@ -40,10 +40,7 @@ record KeyTurn(Host host, Pair own, Stage stage, Rotation rotation, ServerRestar
       file.backUp();
     }
     file.change(
-        encrypts
-            ? original(files, own, rotation)
-                .at(stage, rotation, files.text(own.key() + rotation.what().to()).strip())
-            : ofAccounts(files),
+        encrypts ? ofEncryption(files) : ofAccounts(files),
         () -> {
           servers.apiServer(progress);
           if (!encrypts) {
@@ -55,6 +52,17 @@ record KeyTurn(Host host, Pair own, Stage stage, Rotation rotation, ServerRestar
 
   static EncryptionFile original(TrustFiles files, Pair own, Rotation rotation) {
     return EncryptionFile.of(files.text(own.key() + rotation.what().from()));
+  }
+
+  private String ofEncryption(TrustFiles files) {
+    String secret = files.text(own.key() + rotation.what().to()).strip();
+    try {
+      EncryptionFile before = original(files, own, rotation);
+      before.demandOwn(files.text(own.key()), rotation, secret);
+      return before.at(stage, rotation, secret);
+    } catch (IllegalArgumentException e) {
+      throw files.failure(Code.ROTATION, own.key() + " " + e.getMessage());
+    }
   }
 
   private String ofAccounts(TrustFiles files) {

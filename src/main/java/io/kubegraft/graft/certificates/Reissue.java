@@ -3,6 +3,7 @@ package io.kubegraft.graft.certificates;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.plan.step.TrustAction;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -83,15 +84,18 @@ record Reissue(X509Certificate old, String request, String proof, List<X509Certi
 
   /// The key of a CA that is replaced may be in anybody's hands, so its signature says little of a
   /// worker's certificates: they must be that node's own, or serve under no name of the API.
-  static boolean isOfNode(X509Certificate old, String node) throws GeneralSecurityException {
+  static boolean isOfNode(X509Certificate old, TrustAction.Worker worker)
+      throws GeneralSecurityException {
     boolean own =
-        CertificateProbe.name(old).equals("system:node:" + node)
+        CertificateProbe.name(old).equals("system:node:" + worker.node())
             && Certificates.groups(old).equals(Set.of("system:nodes"));
     boolean serves =
         List.of(KeyPurposeId.id_kp_serverAuth.getId()).equals(old.getExtendedKeyUsage());
     return (own || serves)
         && Certificates.names(old).stream()
-            .noneMatch(name -> name.matches("kubernetes(\\.default.*)?"));
+            .filter(name ->
+                !name.equals(worker.node()) && !name.matches("localhost|127.0.0.1|(0:){7}1"))
+            .noneMatch(name -> name.contains("*") || worker.apiNames().contains(name));
   }
 
   private boolean holdsOldKey() {

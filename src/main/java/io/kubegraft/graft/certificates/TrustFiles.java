@@ -1,5 +1,6 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostTrust.Place;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
@@ -57,6 +58,19 @@ record TrustFiles(Host host) {
     if (all.stream().anyMatch(Place::isOfTheSystem)) {
       call("system_trusts_anew", List.of());
     }
+  }
+
+  /// Clears the folder of a member's certificate of those that a dropped CA has signed.
+  ///
+  /// @param client the API server's, if the host has one
+  void sweep(String member, X509Certificate dropped, Optional<HostCertificate> client) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                member.substring(0, member.lastIndexOf('/')),
+                Certificates.encoded(List.of(dropped))));
+    client.ifPresent(it -> arguments.addAll(List.of(it.path(), it.keyPath())));
+    call("sweep", arguments);
   }
 
   /// Of those with this key in a PEM text, the one that lasts longest.

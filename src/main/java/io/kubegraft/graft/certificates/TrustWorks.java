@@ -33,12 +33,13 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
 
   /// @param doing has its proof in it
   /// @param holds what must be seen afterwards
-  private record Checked(Consumer<Progress> doing, BooleanSupplier holds, StepException otherwise)
+  private record Checked(
+      Consumer<Progress> doing, String result, BooleanSupplier holds, StepException otherwise)
       implements Work {
     @Override
     public String act(Progress progress) {
       doing.accept(progress);
-      return "done";
+      return result;
     }
 
     @Override
@@ -83,16 +84,17 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
                       spread.readers(),
                       spread.through(),
                       progress));
-      case TrustAction.Publish(String path) ->
+      case TrustAction.Publish(String path, boolean frontProxy) ->
           checked(
               action,
-              _ -> publish(path),
+              _ -> publish(path, frontProxy),
               () ->
-                  cluster
-                      .api()
-                      .configMaps()
-                      .clusterInfoCas()
-                      .equals(Optional.of(files().encoded(path))));
+                  frontProxy
+                      || cluster
+                          .api()
+                          .configMaps()
+                          .clusterInfoCas()
+                          .equals(Optional.of(files().encoded(path))));
       case TrustAction.RestartPods pods -> new PodEvictions(cluster.api(), host, pods);
       case TrustAction.TokenSecrets secrets ->
           new TokenSigning(
@@ -117,6 +119,15 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
   private Work checked(TrustAction action, Consumer<Progress> doing, BooleanSupplier holds) {
     return new Checked(
         doing,
+        switch (action) {
+          case TrustAction.Gate gate ->
+              gate.stage() == Stage.READY
+                  ? "round 2 is finished"
+                  : "round " + gate.stage().round() + " goes on";
+          case TrustAction.Turn _ -> "in use";
+          case TrustAction.Forget _, TrustAction.End _ -> "deleted";
+          default -> "written";
+        },
         holds,
         files()
             .failure(
@@ -201,12 +212,15 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
     servers.of(readers, progress);
   }
 
-  private void publish(String path) {
+  private void publish(String path, boolean frontProxy) {
     ConfigMaps maps = cluster.api().configMaps();
-    maps.setClientCas(files().text(path));
-    cluster.api().rotations().delete(Rotations.EXTENSION);
-    String cas = files().encoded(path);
-    maps.changeClusterInfo(text -> Kubeconfig.trusting(text, cas));
+    maps.setClientCas(
+        frontProxy ? "requestheader-client-ca-file" : "client-ca-file", files().text(path));
+    if (!frontProxy) {
+      cluster.api().rotations().delete(Rotations.EXTENSION);
+      String cas = files().encoded(path);
+      maps.changeClusterInfo(text -> Kubeconfig.trusting(text, cas));
+    }
   }
 
   private void forget(Rotated what, TrustAction.Pair own) {

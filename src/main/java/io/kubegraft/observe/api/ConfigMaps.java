@@ -118,12 +118,9 @@ public final class ConfigMaps {
 
   /// Sets whose clients aggregated servers and controllers accept. API servers only ever add to
   /// that list, so a CA that they have dropped would stay in it.
-  public void setClientCas(String pem) {
+  public void setClientCas(String key, String pem) {
     changeText(
-        "kube-system",
-        "extension-apiserver-authentication",
-        "client-ca-file",
-        old -> old.isEmpty() ? old : pem);
+        "kube-system", "extension-apiserver-authentication", key, old -> old.isEmpty() ? old : pem);
   }
 
   /// The namespaces whose pods get a `ca.crt` that is not as wanted.

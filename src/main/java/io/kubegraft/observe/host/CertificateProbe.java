@@ -184,7 +184,11 @@ public final class CertificateProbe {
         lines("obstacle", 3)
             .collect(
                 Collectors.toMap(
-                    line -> line.get(1).equals("ca") ? Rotated.CA : Rotated.ETCD_CA,
+                    line ->
+                        Stream.of(Rotated.values())
+                            .filter(it -> it.id().equals(line.get(1)))
+                            .findFirst()
+                            .orElse(Rotated.CA),
                     line -> Reported.line(line.get(2)),
                     (first, _) -> first)),
         lines("requested", 3)

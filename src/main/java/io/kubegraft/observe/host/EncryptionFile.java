@@ -43,6 +43,13 @@ public final class EncryptionFile {
       return "k8s:enc:" + provider + ":v1:" + name + ":";
     }
 
+    /// Also after a rotation that was given up half way.
+    String lastName() {
+      return keys().stream().anyMatch(key -> KUBESPRAYS.equals(key.get("name")))
+          ? KUBESPRAYS
+          : first("name");
+    }
+
     String first(String field) {
       return String.valueOf(keys().getFirst().get(field));
     }
@@ -91,6 +98,10 @@ public final class EncryptionFile {
           if (writer.keys().isEmpty()) {
             throw new IllegalArgumentException("has a provider without keys");
           }
+          if (writer.keys().stream().anyMatch(key -> !(key.get("name") instanceof String))) {
+            throw new IllegalArgumentException(
+                "has a key whose name reads as a number or a date: put it in quotes");
+          }
           writers.add(writer);
         }
       }
@@ -114,7 +125,7 @@ public final class EncryptionFile {
   }
 
   boolean keepsName() {
-    return writers(tree(text)).stream().anyMatch(it -> it.first("name").equals(KUBESPRAYS));
+    return writers(tree(text)).stream().anyMatch(it -> it.lastName().equals(KUBESPRAYS));
   }
 
   /// As the file names them: `secrets`, `*.apps`.
@@ -140,6 +151,22 @@ public final class EncryptionFile {
     return "key-" + rotation.id();
   }
 
+  /// Each stage is written from this text, so what somebody has added since would be lost.
+  ///
+  /// @throws IllegalArgumentException unless the file is as before, or as at a stage
+  public void demandOwn(String live, Rotation rotation, String secret) {
+    if (Stream.concat(
+            Stream.of(text),
+            Stream.of(Stage.TRUST, Stage.USE, Stage.DROP, Stage.RENAME, Stage.TIDY)
+                .map(stage -> at(stage, rotation.toward(false), secret)))
+        .map(EncryptionFile::tree)
+        .noneMatch(tree(live)::equals)) {
+      throw new IllegalArgumentException(
+          "has changed since a rotation began. Undo that, or make the same change in its copy *%s. If the rotation's ConfigMap is gone, delete both copies *.kubegraft-* on all control planes"
+              .formatted(rotation.what().from()));
+    }
+  }
+
   /// @param secret the new key, in base64
   public String at(Stage stage, Rotation rotation, String secret) {
     if (rotation.back() && stage == Stage.DROP) {
@@ -154,7 +181,7 @@ public final class EncryptionFile {
       edited = edited.replace(writer.first("secret"), secret);
       List<Map<?, ?>> old = writer.keys();
       Map<?, ?> fresh = key(name(rotation), secret);
-      Map<?, ?> renamed = key(writer.first("name"), secret);
+      Map<?, ?> renamed = key(writer.lastName(), secret);
       List<Map<?, ?>> keys = new ArrayList<>();
       switch (stage) {
         case TRUST, USE -> {

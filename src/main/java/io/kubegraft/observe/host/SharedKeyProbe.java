@@ -2,6 +2,7 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.Reported;
 import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.SharedKey;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
@@ -18,7 +19,8 @@ public final class SharedKeyProbe {
 
   private SharedKeyProbe() {}
 
-  public static SharedKey read(Host host, Rotated what) {
+  public static SharedKey read(Host host, Rotation rotation) {
+    Rotated what = rotation.what();
     Map<String, String> facts = new HashMap<>();
     host.must(
             Script.of("find the " + what.inWords(), "observe/host/shared-key.sh")
@@ -30,8 +32,8 @@ public final class SharedKeyProbe {
         .filter(parts -> parts.length == 2)
         .forEach(parts -> facts.put(parts[0], Reported.line(parts[1])));
     String path = facts.getOrDefault("path", "");
-    return what == Rotated.ENCRYPTION_KEY
-        ? encryption(host, path)
+    return what == Rotated.ENCRYPTION_KEY && !facts.containsKey("obstacle")
+        ? encryption(host, path, rotation)
         : new SharedKey(
             path,
             facts.getOrDefault("public", ""),
@@ -40,17 +42,17 @@ public final class SharedKeyProbe {
             Optional.ofNullable(facts.get("obstacle")));
   }
 
-  private static SharedKey encryption(Host host, String path) {
+  private static SharedKey encryption(Host host, String path, Rotation rotation) {
     if (path.isEmpty()) {
       return SharedKey.unfit(
           "its API server has no --encryption-provider-config, so nothing is encrypted");
     }
     try {
+      String live =
+          host.readText(path).orElseThrow(() -> new IllegalArgumentException("is not on the host"));
       EncryptionFile file =
-          EncryptionFile.of(
-              host.readText(path + Rotated.ENCRYPTION_KEY.from())
-                  .or(() -> host.readText(path))
-                  .orElseThrow(() -> new IllegalArgumentException("is not on the host")));
+          EncryptionFile.of(host.readText(path + rotation.what().from()).orElse(live));
+      file.demandOwn(live, rotation, host.readText(path + rotation.what().to()).orElse("").strip());
       return new SharedKey(path, "", file.digest(), file.keepsName(), Optional.empty());
     } catch (IllegalArgumentException e) {
       return SharedKey.unfit(path + " " + e.getMessage());

@@ -35,20 +35,27 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
     Rotated what = wanted.what();
     CertificateSurvey certificates =
         CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks());
+    Rotation rotation = api.rotations().of(what).orElse(Rotation.begun(what, ""));
+    boolean unlisted =
+        what == Rotated.SERVICE_ACCOUNT_KEY && api.accountTokens().accepted().isEmpty();
     SortedMap<String, SharedKey> keys = new TreeMap<>(NameOrder.COUNTED);
     session.spec().with(Role.CONTROL_PLANE).stream()
         .map(HostSpec::name)
         .filter(host -> !what.isCa() && certificates.controlPlanes().contains(host))
-        .forEach(host -> keys.put(host, SharedKeyProbe.read(session.fleet().host(host), what)));
+        .forEach(host ->
+            keys.put(
+                host,
+                unlisted
+                    ? SharedKey.unfit(
+                        "its API server does not list its keys at /openid/v1/jwks, so nothing could be proven: --service-account-issuer must be an https URL")
+                    : SharedKeyProbe.read(session.fleet().host(host), rotation)));
     return new Rounds.Found(
         session.cluster().read(),
         certificates,
         Renew.leaders(api),
         api.rotations().all(),
         keys,
-        what == Rotated.CA || what == Rotated.SERVICE_ACCOUNT_KEY
-            ? api.pods().asking(podsBefore(api)).ready()
-            : List.of(),
+        what.concernsWorkers() ? api.pods().asking(podsBefore(api)).ready() : List.of(),
         what == Rotated.SERVICE_ACCOUNT_KEY
             ? api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList()
             : List.of());

@@ -213,7 +213,7 @@ public final class Extension {
           .in(Phase.TRUST_PODS)
           .add(
               clusters.get().host(),
-              new TrustAction.Publish(clusters.get().path()),
+              new TrustAction.Publish(clusters.get().path(), false),
               "for nodes that join",
               List.of(pods));
       PodRestarts.refusal(List.of(pods), published.pods(), eviction).ifPresent(due::refuse);

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The cluster's CA, or etcd's.
+/// The CA of the cluster, of etcd, or of the front proxy.
 final class RotatingCa implements Rotating {
 
   private final CertificateSurvey survey;
@@ -42,9 +42,9 @@ final class RotatingCa implements Rotating {
     this.core = core;
     this.coordinator = coordinator;
     String inUse =
-        survey
-            .of(coordinator)
-            .of(isEtcds() ? CertificateUse.APISERVER_ETCD_CLIENT : CertificateUse.APISERVER)
+        survey.of(coordinator).all().stream()
+            .filter(
+                it -> it.use() != CertificateUse.CA && Rotated.caOf(it.use()) == rotation.what())
             .flatMap(it -> it.issuer().stream())
             .findFirst()
             .orElse("");
@@ -88,17 +88,19 @@ final class RotatingCa implements Rotating {
       return Optional.of("this control plane does not have its key");
     }
     for (HostCertificate it : change.toReplace(has)) {
-      if (it.use().isOfEtcd() != isEtcds() || it.use() == CertificateUse.FRONT_PROXY_CLIENT) {
+      if (Rotated.caOf(it.use()) != rotation.what()) {
         return Optional.of("it has also signed " + it.path() + ", which should have its own CA");
       }
-      if (isEtcds() && !core.contains(host)) {
-        return Optional.of("a pod network asks etcd with " + it.path());
-      }
-      if (!it.hasKey()) {
+      if (!it.hasKey() && takesPart(host)) {
         return Optional.of(it.keyPath() + " does not have the key of " + it.path());
       }
     }
-    return Optional.ofNullable(has.trust().obstacles().get(rotation.what()));
+    return Optional.ofNullable(has.trust().obstacles().get(rotation.what()))
+        .filter(_ -> rotation.isUnderWay());
+  }
+
+  private boolean takesPart(String host) {
+    return rotation.what().concernsWorkers() || core.contains(host);
   }
 
   @Override
@@ -123,7 +125,7 @@ final class RotatingCa implements Rotating {
     HostCertificates has = survey.of(host);
     List<String> places =
         has.trust().with(change.both()).map(HostTrust.Place::path).distinct().toList();
-    if (places.isEmpty() || (isEtcds() && !core.contains(host))) {
+    if (places.isEmpty() || !takesPart(host)) {
       return Optional.empty();
     }
     CaReaders readers = CaReaders.of(has, change.both());
@@ -180,22 +182,38 @@ final class RotatingCa implements Rotating {
     return isEtcds() || !changed
         ? List.of()
         : survey.of(coordinator).signing(change.both()).stream()
-            .<TrustAction>map(ca -> new TrustAction.Publish(ca.path()))
+            .<TrustAction>map(
+                ca -> new TrustAction.Publish(ca.path(), rotation.what() == Rotated.FRONT_PROXY_CA))
             .toList();
   }
 
   @Override
   public Optional<Stage> podsAfter() {
-    return Optional.of(Stage.TRUST).filter(_ -> !isEtcds() && !rotation.back());
+    return Optional.of(Stage.TRUST).filter(_ -> rotation.what() == Rotated.CA && !rotation.back());
   }
 
   @Override
   public List<Note> beforeTheEnd() {
     if (isEtcds()) {
+      List<String> workers =
+          survey.hosts().keySet().stream()
+              .filter(host -> !takesPart(host) && !change.toReplace(survey.of(host)).isEmpty())
+              .toList();
       return List.of(
           new Note(
               "after --finish etcd accepts only certificates of %s. Before that, give new ones to whatever else asks etcd, such as backups and monitoring"
-                  .formatted(rotation.keptInWords())));
+                      .formatted(rotation.keptInWords())
+                  + (workers.isEmpty()
+                      ? ""
+                      : ". Those that Kubespray has put on workers, in case the pod network asks etcd, stay as they are: "
+                          + Many.names(workers))));
+    }
+    if (rotation.what() == Rotated.FRONT_PROXY_CA) {
+      return List.of(
+          new Note(
+              "aggregated servers, such as metrics-server, read this CA from a ConfigMap. Before --finish, restart those that read it only at their start",
+              List.of(),
+              Next.kubectl("get apiservices").as("after round 2: all must be available")));
     }
     List<Note> notes = new ArrayList<>();
     notes.add(
@@ -204,6 +222,11 @@ final class RotatingCa implements Rotating {
                 .formatted(rotation.keptInWords()),
             List.of(),
             Next.on(coordinator, "cat /etc/kubernetes/admin.conf").as("after round 2")));
+    notes.add(
+        new Note(
+            "until --finish, whoever has an old administrator's certificate can have the new CA sign one through the API. If a control plane's files have leaked, rotate all that lies there, too: front-proxy-ca, service-account-key, etcd-ca and encryption-key",
+            List.of(),
+            Next.kubectl("get csr").as("shows those of the last hour")));
     List<String> copies = new ArrayList<>();
     survey
         .hosts()

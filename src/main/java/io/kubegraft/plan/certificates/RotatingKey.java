@@ -16,6 +16,7 @@ import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +147,16 @@ record RotatingKey(
     if (encrypts()) {
       return List.of(
           new Note(
-              "older snapshots of etcd need the key that goes. --finish leaves a copy of the file with both keys beside it, with the time in its name: keep that with them, and take a new snapshot"));
+              "older snapshots of etcd need the key that goes. --finish leaves a copy of the file with both keys beside it, with the time in its name: keep that with them, and take a new snapshot"),
+          new Note(
+              "Kubespray takes the key from the control planes of its run, unless kube_encrypt_token is given by -e. After --finish, put the new key there and in credentials/kube_encrypt_token.creds: with the old one no Secret could be read",
+              List.of(),
+              Next.on(
+                      keys.firstKey(),
+                      "sed -n 's/.*secret: //p' "
+                          + Shell.word(keys.firstEntry().getValue().path())
+                          + " | head -n 1 | base64 -d")
+                  .as("after --finish: prints it")));
     }
     return List.of(
         new Note(

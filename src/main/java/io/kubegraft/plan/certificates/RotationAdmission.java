@@ -34,10 +34,6 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
     return spec.host(host).filter(it -> it.is(Role.CONTROL_PLANE) || it.is(Role.ETCD)).isPresent();
   }
 
-  boolean concernsWorkers() {
-    return wanted.what() == Rotated.CA || wanted.what() == Rotated.SERVICE_ACCOUNT_KEY;
-  }
-
   Optional<Refusal> refusal() {
     return new ApiSoundness(spec, found.state(), List.of())
         .always()
@@ -62,7 +58,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
 
   private Optional<Refusal> version() {
     return Minor.in(found.state().api().version())
-        .filter(minor -> concernsWorkers() && minor.compareTo(OLDEST) < 0)
+        .filter(minor -> wanted.what().concernsWorkers() && minor.compareTo(OLDEST) < 0)
         .flatMap(minor ->
             refused(
                 "this rotation needs Kubernetes %s or later, and the cluster has %s"
@@ -122,7 +118,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
           "--without takes workers, and " + wrong.get() + " is none", Next.kubegraft("status"));
     }
     List<String> lost = others.stream().filter(name -> !wanted.without().contains(name)).toList();
-    return lost.isEmpty() || !concernsWorkers()
+    return lost.isEmpty() || !wanted.what().concernsWorkers()
         ? Optional.empty()
         : refused(
             "these nodes are not in the inventory, and would be locked out: " + Many.names(lost),
@@ -136,7 +132,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
     CertificateSurvey survey = found.certificates();
     for (String host : survey.hosts().keySet()) {
       HostCertificates has = survey.of(host);
-      if (has.all().isEmpty() || (!isCore(host) && !concernsWorkers())) {
+      if (has.all().isEmpty() || (!isCore(host) && !wanted.what().concernsWorkers())) {
         continue;
       }
       Optional<Refusal> refusal =

@@ -1,6 +1,7 @@
 package io.kubegraft.plan.certificates;
 
 import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotated;
@@ -69,6 +70,7 @@ public final class Rounds {
   private final Rotation rotation;
   private final Rotating rotating;
   private final List<Pair> holders;
+  private final List<String> apiNames;
   private final StepList steps = new StepList();
   private final List<Note> notes = new ArrayList<>();
 
@@ -104,7 +106,15 @@ public final class Rounds {
             : new RotatingKey(survey, rotation, found.keys(), found.tokenSecrets());
     List<String> unread =
         survey.unread().keySet().stream()
-            .filter(host -> admission.concernsWorkers() && takesPart(host))
+            .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
+            .toList();
+    this.apiNames =
+        survey.hosts().keySet().stream()
+            .filter(admission::isCore)
+            .flatMap(host -> survey.of(host).of(CertificateUse.APISERVER))
+            .flatMap(it -> it.altNames().stream())
+            .distinct()
+            .sorted()
             .toList();
     this.holders = rotating.holders();
     this.awaited = unread.stream().filter(host -> !wanted.without().contains(host)).toList();
@@ -208,8 +218,8 @@ public final class Rounds {
     Map<String, Rotating.Task> ofCore = tasks(stage, true);
     Map<String, Rotating.Task> ofWorkers = tasks(stage, false);
     boolean any = !ofCore.isEmpty() || !ofWorkers.isEmpty();
-    // The last round is checked again whenever it is taken up.
-    if (isAhead(stage) || (any && stage == rotation.reached() && stage.round() == 3)) {
+    // What drops is checked again whenever it is taken up.
+    if (isAhead(stage) || (any && stage == rotation.reached() && !stage.isBefore(Stage.DROP))) {
       gate(stage);
     }
     ofCore.forEach((host, task) -> last = List.of(turn(host, stage, task)));
@@ -275,12 +285,14 @@ public final class Rounds {
                 task.headline() + task.readers().inWords(),
                 source(),
                 holders.stream().filter(it -> it.host().equals(host)).findFirst(),
-                spec.host(host).orElseThrow().nodeName(),
+                core
+                    ? Optional.empty()
+                    : Optional.of(
+                        new TrustAction.Worker(spec.host(host).orElseThrow().nodeName(), apiNames)),
                 task.files(),
                 task.items(),
                 task.readers(),
-                List.of(coordinator),
-                core),
+                List.of(coordinator)),
             task.readers().disruption(host),
             "round " + stage.round() + " of 3",
             last);

@@ -42,6 +42,10 @@ public sealed interface TrustAction extends Action {
   /// @param path of its certificate or public half; empty if it has none
   record Pair(String host, String path, String key) {}
 
+  /// @param node its name in the cluster
+  /// @param apiNames by which the API is reached: no certificate of a worker may have one
+  record Worker(String node, List<String> apiNames) {}
+
   /// Notes in the cluster that a rotation begins, or turns round.
   record Begin(Rotated what, boolean back) implements TrustAction {
     @Override
@@ -126,7 +130,7 @@ public sealed interface TrustAction extends Action {
   ///
   /// @param source has the copies of both
   /// @param own if the host has the key
-  /// @param node its name in the cluster
+  /// @param worker empty for a control plane or an etcd host
   /// @param files that have the CA or the key
   /// @param items certificates that the CA which stays signs
   /// @param through control planes, of which any one tells of leases
@@ -136,12 +140,11 @@ public sealed interface TrustAction extends Action {
       String headline,
       Pair source,
       Optional<Pair> own,
-      String node,
+      Optional<Worker> worker,
       List<String> files,
       List<Item> items,
       CaReaders readers,
-      List<String> through,
-      boolean core)
+      List<String> through)
       implements TrustAction {
     public Turn {
       files = List.copyOf(files);
@@ -155,7 +158,8 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public Handling handling() {
-      return onHost(stage.round() == 1 ? "trust" : stage.round() == 2 ? "use" : "drop", core);
+      return onHost(
+          stage.round() == 1 ? "trust" : stage.round() == 2 ? "use" : "drop", worker.isEmpty());
     }
 
     @Override
@@ -223,8 +227,9 @@ public sealed interface TrustAction extends Action {
     }
   }
 
-  /// Gives the CAs of a file of its host to nodes that join, and to aggregated servers.
-  record Publish(String path) implements TrustAction {
+  /// Gives the CAs of a file of its host to aggregated servers, and the cluster's to nodes that
+  /// join.
+  record Publish(String path, boolean frontProxy) implements TrustAction {
     @Override
     public Handling handling() {
       return quiet("publish-ca");
@@ -232,7 +237,11 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "write " + path + " to cluster-info and extension-apiserver-authentication";
+      return "write "
+          + path
+          + " to "
+          + (frontProxy ? "" : "cluster-info and ")
+          + "extension-apiserver-authentication";
     }
   }
 

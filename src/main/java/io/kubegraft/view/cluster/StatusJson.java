@@ -9,6 +9,7 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.plan.etcd.EtcdFaultTolerance;
 import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.problem.Operator;
@@ -47,6 +48,10 @@ public final class StatusJson {
     node.set("notInInventory", Json.array(Names.sorted(status.notInInventory())));
     node.set("membersNotInInventory", Json.array(Names.sorted(status.membersNotInInventory())));
     node.set("unfinished", Json.array(status.unfinished()));
+    if (!status.rotations().isEmpty()) {
+      node.set(
+          "rotations", Json.array(status.rotations().stream().map(Rotation::inWords).toList()));
+    }
     status
         .atWork()
         .ifPresent(run -> {

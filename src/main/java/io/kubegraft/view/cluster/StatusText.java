@@ -8,6 +8,7 @@ import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Lack;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.RunAtWork;
 import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
@@ -60,7 +61,8 @@ public final class StatusText {
       Optional<RunAtWork> atWork,
       Instant now,
       Map<String, Optional<List<Lack>>> lacks,
-      Optional<String> endpointTrouble) {
+      Optional<String> endpointTrouble,
+      List<Rotation> rotations) {
     /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
@@ -81,7 +83,8 @@ public final class StatusText {
           atWork,
           now,
           Map.of(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
 
     public Status {
@@ -103,7 +106,8 @@ public final class StatusText {
           atWork,
           now,
           found,
-          endpointTrouble);
+          endpointTrouble,
+          rotations);
     }
 
     /// What a run began and has not finished.
@@ -149,6 +153,10 @@ public final class StatusText {
                 "Run",
                 (run.isAlive(status.now()) ? "active: " : "interrupted: ")
                     + atWork(run, status.now())));
+    status
+        .rotations()
+        .forEach(it ->
+            page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` goes on"));
     silent(cluster.api().silent());
 
     if (!cluster.api().servers().isEmpty()) {

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # Whom a host trusts, and the keys that it signs with. Each file is replaced whole, with its owner and mode.
+# These functions count on `set -e`: none is called before `||` or `&&`.
 . ./files.sh
 marks=/var/lib/kubegraft/marks
 
@@ -27,16 +28,17 @@ trust() {
 }
 
 system_trusts_anew() {
-  if command -v update-ca-trust >/dev/null; then update-ca-trust extract; else update-ca-certificates --fresh; fi >/dev/null
+  if command -v update-ca-trust >/dev/null; then update-ca-trust extract; else update-ca-certificates; fi >/dev/null
 }
 
 # beside FILE END: FILE$END gets what comes on standard input, and FILE's owner and mode.
-beside() {
+beside() (
+  trap 'rm -f "$1$2.part"' EXIT
   cp -pL "$1" "$1$2.part"
-  from_input "$1$2.part" || { rm -f "$1$2.part" && exit 1; }
+  from_input "$1$2.part"
   mv -f "$1$2.part" "$1$2"
   sync "${1%/*}" 2>/dev/null || sync
-}
+)
 
 # key_beside FILE END OPTION…: makes a key there by these options of openssl, unless one is there. Prints its public half.
 key_beside() (
@@ -51,19 +53,29 @@ signer() (
   ca=$1 key=$2
   shift 2
   for end; do
-    [ "$(public_of <"$key")" != "$(public_of <"$key$end")" ] || { beside "$ca" .kubegraft-signer <"$ca$end" && exit; }
+    [ "$(public_of <"$key")" = "$(public_of <"$key$end")" ] || continue
+    beside "$ca" .kubegraft-signer <"$ca$end"
+    exit
   done
   echo "$key is neither the old key nor the new one" >&2
   exit 1
 )
 
-# sweep CA: Kubespray's hosts have each other's certificates of etcd, and it would hand those out again.
+# sweep FOLDER CA [CERTIFICATE KEY]: Kubespray's hosts have each other's certificates of etcd, and it would hand those of
+# that CA, in base64, out again. kubeadm's configuration names one node's for all API servers: those lead to this host's.
 sweep() {
-  for file in "${1%/*}"/member-*.pem "${1%/*}"/admin-*.pem "${1%/*}"/node-*.pem; do
+  gone=$(echo "$2" | base64 -d | openssl x509 -noout -subject_hash)
+  for file in "$1"/member-*.pem "$1"/admin-*.pem "$1"/node-*.pem; do
     case $file in *-key.pem) continue ;; esac
-    [ -f "$file" ] && [ ! -L "$file" ] || continue
-    [ "$(openssl x509 -noout -issuer_hash -in "$file")" != "$(openssl x509 -noout -subject_hash -in "$2")" ] ||
-      rm -f "${file%.pem}-key.pem" "$file"
+    [ -f "$file" ] || continue
+    [ "$(openssl x509 -noout -issuer_hash -in "$file")" = "$gone" ] || continue
+    case ${file##*/}:${3:-} in
+      node-*:?*)
+        ln -sf "$(readlink -f "$4")" "${file%.pem}-key.pem"
+        ln -sf "$(readlink -f "$3")" "$file"
+        ;;
+      *) rm -f "${file%.pem}-key.pem" "$file" ;;
+    esac
   done
 }
 

@@ -82,6 +82,7 @@ started() {
 }
 
 of_control_plane() {
+  api_words=$(pod_words kube-apiserver) manager_words=$(pod_words kube-controller-manager)
   for name in client-ca-file requestheader-client-ca-file etcd-cafile; do ca "$(pod_flag kube-apiserver $name)"; done
   while read -r use certificate key; do
     pair "$use" "$(pod_flag kube-apiserver "$certificate")" "$(pod_flag kube-apiserver "$key")"
@@ -118,8 +119,13 @@ END
   [ -n "$only" ] || signers "$(readlink -f "$(pod_flag kube-apiserver client-ca-file)")"
 }
 
-# signers CA: a rotation knows what to do only if the controller manager signs with that file.
+# signers CA: a rotation knows what to do only if the controller manager signs with that file, and nobody else does.
 signers() {
+  if systemctl is-active --quiet k8s-certs-renew.timer 2>/dev/null; then
+    for what in ca front-proxy-ca; do
+      fact obstacle $what "a timer may run kubeadm meanwhile: systemctl stop k8s-certs-renew.timer, and start it afterwards"
+    done
+  fi
   for name in '' kubelet-client- kubelet-serving- kube-apiserver-client- legacy-unknown-; do
     file=$(pod_flag kube-controller-manager "cluster-signing-${name}cert-file")
     [ -z "$file" ] || [ "$(readlink -f "${file%.kubegraft-signer}")" = "$1" ] ||

@@ -46,11 +46,21 @@ key_of() (
   exit 1
 )
 
-# pod_flag POD NAME: the value of a flag in the manifest of that static pod, behind = or as the next word.
-pod_flag() {
-  sed -e 's/^ *#.*//' -e 's/ #.*//' "/etc/kubernetes/manifests/$1.yaml" 2>/dev/null | tr -s " ,\"'\r[]" '\n' | grep -vx -e - |
-    sed -n -e "s/^--$2=//p" -e "/^--$2\$/{" -e n -e p -e '}' | tail -n 1
-}
+# pod_words POD: the words of that static pod's manifest, one a line.
+pod_words() { sed -e 's/^ *#.*//' -e 's/ #.*//' "/etc/kubernetes/manifests/$1.yaml" 2>/dev/null | tr -s " ,\"'\r[]" '\n' | grep -vx -e - || :; }
+
+# pod_flag POD NAME: the value of a flag there, behind = or as the next word. Who asks for many sets $api_words or
+# $manager_words first: then no program is started for it.
+pod_flag() (
+  case $1 in kube-apiserver) words=${api_words:-} ;; kube-controller-manager) words=${manager_words:-} ;; *) words= ;; esac
+  value='' last=''
+  set -f
+  for word in ${words:-$(pod_words "$1")}; do
+    case $word in "--$2="*) value=${word#*=} ;; *) [ "$last" != "--$2" ] || value=$word ;; esac
+    last=$word
+  done
+  printf '%s\n' "$value"
+)
 
 # local_address ADDRESS PORT: where a server that listens there is reached from its own host.
 local_address() {

@@ -1,7 +1,12 @@
 # shellcheck shell=sh
 # Where a control plane has the keys that all of them share. One fact a line; of a key it prints no more than a digest.
 . ./credential.sh
-encryption_key() { echo "path $(pod_flag kube-apiserver encryption-provider-config)"; }
+encryption_key() {
+  echo "path $(pod_flag kube-apiserver encryption-provider-config)"
+  if grep -v '^ *#' /etc/kubernetes/manifests/kube-apiserver.yaml | grep -o '/[a-z]*#http' | grep -qv /events#; then
+    echo "obstacle by --etcd-servers-overrides its API server keeps more than events in another etcd, which can't be checked"
+  fi
+}
 
 # service_account_key END: a copy whose name ends so is the key from before a rotation.
 service_account_key() {

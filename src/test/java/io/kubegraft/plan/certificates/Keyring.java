@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +55,6 @@ public final class Keyring {
     public boolean copies;
     public boolean unproven;
     public final Set<String> marks = new TreeSet<>();
-    public UnaryOperator<HostCertificates> quirk = UnaryOperator.identity();
 
     boolean isCore() {
       return plane || member;
@@ -107,7 +105,11 @@ public final class Keyring {
   }
 
   private boolean takesPart(OnHost host) {
-    return what == Rotated.ETCD_CA ? host.isCore() : host.node;
+    return switch (what) {
+      case ETCD_CA -> host.isCore();
+      case FRONT_PROXY_CA -> host.plane;
+      default -> host.node;
+    };
   }
 
   public Rounds.Found found(ClusterState state) {
@@ -120,7 +122,7 @@ public final class Keyring {
             name, new Problem(Code.SSH_UNREACHABLE, "no route to host", Next.on(name, "true")));
         return;
       }
-      read.put(name, host.quirk.apply(certificates(name, host)));
+      read.put(name, certificates(name, host));
       if (host.plane && !what.isCa()) {
         boolean encrypts = what == Rotated.ENCRYPTION_KEY;
         keys.put(
@@ -147,7 +149,7 @@ public final class Keyring {
     List<HostCertificate> all = new ArrayList<>();
     boolean ours = what.isCa() && takesPart(host);
     List<String> cas = ours ? host.file : List.of();
-    boolean holder = what == Rotated.CA ? host.plane : host.member;
+    boolean holder = what == Rotated.ETCD_CA ? host.member : host.plane;
     cas.forEach(
         ca -> all.add(one(CertificateUse.CA, CA, ca, ca, holder && ca.equals(host.signs), false)));
     if (ours && host.copies) {
@@ -157,10 +159,11 @@ public final class Keyring {
     Stream.of(
             host.node ? List.of(CertificateUse.KUBELET_CLIENT) : List.<CertificateUse>of(),
             host.plane ? Surveys.OF_CONTROL_PLANE : List.<CertificateUse>of(),
+            host.plane ? List.of(CertificateUse.FRONT_PROXY_CLIENT) : List.<CertificateUse>of(),
             host.member ? List.of(CertificateUse.ETCD_SERVER) : List.<CertificateUse>of())
         .flatMap(List::stream)
         .forEach(use -> {
-          boolean rotated = ours && use.isOfEtcd() == (what == Rotated.ETCD_CA);
+          boolean rotated = ours && Rotated.caOf(use) == what;
           String issuer = !rotated ? "other" : use.isOfAServer() ? host.server : host.client;
           all.add(
               one(
@@ -351,7 +354,8 @@ public final class Keyring {
   }
 
   private void load(OnHost host, TrustAction.Turn turn) {
-    if (!turn.readers().all().isEmpty()) {
+    // The front proxy's CA is read again without a restart.
+    if (!turn.readers().all().isEmpty() || what == Rotated.FRONT_PROXY_CA) {
       host.loaded = host.file;
     }
     if (what == Rotated.ENCRYPTION_KEY) {

@@ -12,8 +12,11 @@ import static io.kubegraft.cluster.HostCertificate.DAY;
 import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.Answer;
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
@@ -25,6 +28,7 @@ import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -34,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -322,5 +327,91 @@ class RenewalTest {
         .extracting(Item::use)
         .containsExactly(KUBELET_CLIENT);
     assertThat(plan.opens()).contains(ONE, WORKER);
+  }
+
+  private Plan extended(long days, long clusterInfoEnds) {
+    return Renewal.plan(
+        spec,
+        new Renewal.Found(
+            cluster.state(),
+            found.survey(),
+            Set.of(),
+            Optional.of(
+                new Extension.Published(
+                    new HostTrust.Place("", "", Map.of("ca", clusterInfoEnds)), List.of())),
+            Map.of()),
+        new RenewalRequest(
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.of(new RenewalRequest.LongerCas(days, new Eviction(false, false, 300))),
+            Optional.empty()));
+  }
+
+  @Test
+  void aCaIsSignedOnceAndClusterInfoComesLast() {
+    assertThat(extended(7300, 0).steps())
+        .extracting(Step::id)
+        .containsExactly(
+            "extend-ca/" + ONE,
+            "longer-ca/" + ONE,
+            "longer-ca/" + TWO,
+            "longer-ca/" + WORKER,
+            "restart-pods/" + ONE,
+            "publish-ca/" + ONE);
+  }
+
+  @Test
+  void aCaWithNineTenthsOfTheTimeLeftIsOnlyGivenToWhoLacksIt() {
+    long ends = found.on(ONE).of(CertificateUse.CA).ends;
+    assertThat(extended(3300, ends).steps()).isEmpty();
+
+    found.on(WORKER).of(CertificateUse.CA).ends--;
+
+    assertThat(extended(3300, ends).steps())
+        .extracting(Step::id)
+        .containsExactly("longer-ca/" + WORKER);
+  }
+
+  @Test
+  void aCaThatAnotherHasSignedIsNotExtended() {
+    found.hosts.values().forEach(host -> host.of(CertificateUse.CA).issuer = Optional.empty());
+
+    assertLeftOut(extended(7300, Long.MAX_VALUE), ONE, "can't be extended");
+  }
+
+  private Plan elsewhere(Map<String, Answer> answers) {
+    found.hosts.values().forEach(host -> host.of(CertificateUse.CA).hasKey = false);
+    return Renewal.plan(
+        spec,
+        new Renewal.Found(cluster.state(), found.survey(), Set.of(), Optional.empty(), answers),
+        new RenewalRequest(
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.of(new RenewalRequest.Requests("out", Map.of()))));
+  }
+
+  @Test
+  void ofACaElsewhereGoodAnswersAreInstalledAndAllElseIsAskedFor() {
+    Plan plan =
+        elsewhere(
+            Map.of(
+                ONE + ".apiserver", new Answer("good", "2", Optional.empty()),
+                ONE + ".admin", new Answer("bad", "3", Optional.of("it lacks a name")),
+                ONE + ".scheduler", new Answer("in use", "1f", Optional.of("no key waits"))));
+
+    assertThat(batch(plan, "renew/" + ONE).items())
+        .flatMap(it -> it.answer().stream().toList())
+        .containsExactly("good");
+    assertLeftOut(
+        plan, ONE, "out/k8s-node1.admin.crt can't take the place of /pki/admin: it lacks a name");
+    assertThat(
+            plan.steps().stream()
+                .map(step -> step.action().inWords())
+                .collect(Collectors.joining()))
+        .contains("out/k8s-node1.admin.csr", "out/k8s-node2.apiserver.csr")
+        .doesNotContain("k8s-node1.apiserver.csr", "k8s-node1.scheduler.csr");
   }
 }

@@ -1,0 +1,378 @@
+package io.kubegraft.graft.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubegraft.cluster.Answer;
+import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.host.Answers;
+import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.plan.step.CaReaders;
+import io.kubegraft.plan.step.CertificateAction;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.CertificateAction.Longer;
+import io.kubegraft.plan.step.CertificateAction.Signer;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.remote.RemoteException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A new CA, a longer one, and one elsewhere: the real scripts on real files, judged by openssl.
+class TrustFilesTest {
+
+  private static final String PKI = "/etc/kubernetes/pki/";
+  private static final String KUBECONFIG = "/etc/kubernetes/kubelet.conf";
+  private static final String CURRENT = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+  private static final Pair CA = new Pair("host", PKI + "ca.crt", PKI + "ca.key");
+  private static final Work.Progress QUIET = (_, _, _) -> {};
+
+  private static final String TOOLS =
+      """
+      set -eu
+      mkdir -p /etc/kubernetes/pki /var/lib/kubelet/pki && cd /etc/kubernetes/pki/
+      new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 9'
+      ca() { $new -subj /CN=kubernetes -keyout $1.key -out $1.crt 2>/dev/null; }
+      leaf() {
+        subject=$1
+        shift
+        $new -subj "$subject" -keyout leaf.key -out leaf.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE \\
+          -addext authorityKeyIdentifier=keyid:always,issuer:always "$@" 2>/dev/null
+        cat leaf.crt leaf.key >/var/lib/kubelet/pki/kubelet-client-current.pem
+      }
+      embedded() { grep -oE 'LS0t[A-Za-z0-9+/=]+' /etc/kubernetes/kubelet.conf | base64 -d; }
+      """;
+
+  private static final String OWN =
+      "leaf /O=system:nodes/CN=system:node:w -addext extendedKeyUsage=clientAuth -addext subjectAltName=DNS:w";
+
+  @TempDir Path folder;
+  private RootedHost host;
+  private Rotation rotation = Rotation.begun(Rotated.CA, "20261228t080417");
+
+  @BeforeEach
+  void host() {
+    host = new RootedHost("host", folder.resolve("host"));
+    host.tool("systemctl", "exit 1");
+    host.file("/etc/kubernetes/kubelet-config.yaml", "port: 1\n");
+    sh(
+        "ca ca; ca other; openssl pkey -pubout -in other.key >other.pub; cp ca.crt old.crt; "
+            + OWN
+            + "; cp leaf.crt before.crt");
+    kubeconfig("    certificate-authority-data: %s\n");
+  }
+
+  private void kubeconfig(String form) {
+    host.file(
+        KUBECONFIG,
+        form.formatted(sh("base64 -w0 ca.crt"))
+            + "    client-certificate: %1$s\n    client-key: %1$s\n".formatted(host.path(CURRENT)));
+  }
+
+  private String sh(String script) {
+    return host.must(TOOLS + script, Duration.ofMinutes(1));
+  }
+
+  private void turn(Stage stage) {
+    new NewKeys(host, host, new TrustAction.Keys(Rotated.CA, CA, CA), rotation).run();
+    List<Item> items =
+        stage == Stage.USE
+            ? List.of(
+                new Item(
+                    CertificateUse.KUBELET_CLIENT,
+                    CURRENT,
+                    Optional.of(new Signer("host", CA.key())),
+                    365))
+            : List.of();
+    CaTurn turn =
+        new CaTurn(
+            _ -> host,
+            host,
+            new TrustAction.Turn(
+                Rotated.CA,
+                stage,
+                "",
+                CA,
+                Optional.of(CA),
+                Optional.of(
+                    new TrustAction.Worker("w", List.of("10.96.0.1", "kubernetes.default"))),
+                List.of(),
+                items,
+                CaReaders.NONE,
+                List.of()),
+            rotation);
+    turn.changeFiles();
+    turn.certificates().install(QUIET);
+    turn.certificates().forgetOld(turn.certificates().read());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    certificate-authority-data: %s\n",
+        "    certificate-authority-data: '%s' # ours\r\n",
+        "{\"certificate-authority-data\":\"%s\"}\n"
+      })
+  void onlyTheOldCaLeavesABundleAndAKubeconfig(String form) {
+    sh("cat other.crt old.crt >ca.crt; chmod 640 ca.crt");
+    kubeconfig(form);
+
+    turn(Stage.TRUST);
+    turn(Stage.TRUST);
+    turn(Stage.USE);
+    assertThat(sh("openssl x509 -noout -pubkey -in ca.crt"))
+        .as("kubeadm signs with the first")
+        .isEqualTo(sh("openssl pkey -pubout -in ca.key"));
+    sh(
+        "embedded >all; for f in all ca.crt; do openssl verify -CAfile $f %s; [ $(grep -c BEGIN $f) = 3 ]; done"
+            .formatted(CURRENT));
+    turn(Stage.DROP);
+
+    sh(
+        "embedded >all; for f in all ca.crt; do openssl verify -CAfile $f other.crt %s; [ $(grep -c BEGIN $f) = 2 ]; done"
+            .formatted(CURRENT));
+    assertThatThrownBy(() -> sh("openssl verify -CAfile ca.crt before.crt"))
+        .isInstanceOf(RemoteException.class);
+    assertThat(host.text(KUBECONFIG)).startsWith(form.formatted(sh("embedded | base64 -w0")));
+    assertThat(sh("stat -c %a ca.crt ca.key.kubegraft-*")).isEqualTo("640\n600\n600\n");
+    assertThat(sh("openssl x509 -noout -issuer -in " + CURRENT))
+        .contains("kubernetes-20261228t080417");
+  }
+
+  @Test
+  void noHostDropsTheCaOfItsOwnCertificate() {
+    turn(Stage.TRUST);
+
+    assertThatThrownBy(() -> turn(Stage.DROP)).hasMessageContaining("nothing was dropped");
+    sh("openssl verify -CAfile ca.crt " + CURRENT);
+  }
+
+  @Test
+  void theWayBackEndsWithTheFilesFromBefore() {
+    String before = sh("cat ca.crt ca.key; embedded");
+    turn(Stage.USE);
+    rotation = rotation.toward(true);
+
+    turn(Stage.USE);
+    turn(Stage.DROP);
+
+    assertThat(sh("cat ca.crt ca.key; embedded")).isEqualTo(before);
+    sh("openssl verify -CAfile old.crt " + CURRENT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/O=system:masters/O=system:nodes/CN=system:node:w",
+        "/O=system:nodes/CN=system:node:other",
+        "/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=IP:10.96.0.1",
+        "/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=DNS:*.default.svc"
+      })
+  void whatWasForgedWithTheOldKeyIsNotSignedByTheNewOne(String forged) {
+    sh("leaf " + forged);
+
+    assertThatThrownBy(() -> turn(Stage.USE))
+        .hasMessageContaining("not a certificate of the node w");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    - --cluster-signing-cert-file=/pki/ca.crt%s\n    - --cluster-signing-key-file=/pki/ca.key\n    - --root-ca-file=/pki/ca.crt\n",
+        "    - --cluster-signing-kubelet-client-cert-file\r\n    - '/pki/ca.crt%s' # ours\r\n",
+        "    command: [\"--cluster-signing-cert-file=/pki/ca.crt%s\",\"--x\"]"
+      })
+  void theControllerManagerSignsWithOneCertificateMeanwhile(String form) {
+    String meanwhile = form.formatted(Rotated.SIGNER);
+
+    assertThat(CaTurn.signingWith(form.formatted(""), Rotated.SIGNER)).isEqualTo(meanwhile);
+    assertThat(CaTurn.signingWith(meanwhile, Rotated.SIGNER)).isEqualTo(meanwhile);
+    assertThat(CaTurn.signingWith(meanwhile, "")).isEqualTo(form.formatted(""));
+  }
+
+  @Test
+  void otherPublicKeysOfServiceAccountsStay() {
+    String old = sh("openssl pkey -pubout -in ca.key");
+    String other = sh("openssl pkey -pubout -in other.key").replace("\n", "\r\n");
+    String next = sh("openssl pkey -pubout -in leaf.key");
+
+    String both = KeyTurn.publicKeys(other + old.strip(), next, Optional.empty());
+
+    assertThat(KeyTurn.publicKeys(both, next, Optional.empty())).isEqualTo(other + old + next);
+    assertThat(KeyTurn.publicKeys(both, next, Optional.of(old))).isEqualTo(other + next);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mktemp", "cat", "chmod"})
+  void aCopyThatCannotBeWrittenIsNotThere(String tool) {
+    host.tool(tool, "exit 1");
+
+    assertThatThrownBy(() ->
+            new TrustFiles(host)
+                .run("beside \"$1\" .new <\"$2\"", List.of(CA.key(), PKI + "other.key")))
+        .isInstanceOf(RemoteException.class);
+    assertThat(sh("ls")).doesNotContain(".new");
+  }
+
+  @Test
+  void whatKubeadmsConfigurationNamesLeadsToTheHostsOwnCertificateOfEtcd() {
+    sh(
+        "for n in member-b admin-b node-b; do cp leaf.crt $n.pem; cp leaf.key $n-key.pem; done; $new -subj /CN=a -keyout node-a-key.pem -out node-a.pem 2>/dev/null");
+    HostCertificate own =
+        new HostCertificate(
+            CertificateUse.APISERVER_ETCD_CLIENT,
+            PKI + "node-a.pem",
+            PKI + "node-a-key.pem",
+            "",
+            "",
+            List.of(),
+            "",
+            0,
+            0,
+            "",
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            List.of());
+
+    new TrustFiles(host)
+        .sweep(
+            PKI + "member-a.pem",
+            CertificateProbe.chain(sh("base64 -w0 ca.crt")).getFirst(),
+            Optional.of(own));
+
+    assertThat(sh("cmp node-a.pem node-b.pem; cmp node-a-key.pem node-b-key.pem; ls *.pem").lines())
+        .hasSize(4);
+  }
+
+  @Test
+  void aCaOfVersionOneSaysThatItIsOneWhenItIsLonger() {
+    sh(
+        "openssl req -new -key ca.key -subj /CN=kubernetes | openssl x509 -req -signkey ca.key -out ca.crt 2>/dev/null");
+
+    new CaExtension(host, new CertificateAction.Extend(longer(), CA.key(), 3650)).act(QUIET);
+
+    assertThat(sh("openssl x509 -noout -ext basicConstraints -in ca.crt")).contains("CA:TRUE");
+  }
+
+  private Longer longer() {
+    return new Longer(
+        CertificateProbe.read(host).of(CertificateUse.CA).findFirst().orElseThrow().publicKey(),
+        "host",
+        CA.path());
+  }
+
+  @Test
+  void aLongerCaAcceptsWhatNamesTheOldOneByItsSerialNumber() {
+    sh(
+        "openssl x509 -in old.crt -signkey ca.key -days 0 -set_serial 0x$(openssl x509 -in old.crt -noout -serial | cut -d= -f2) -out ca.crt");
+    Longer ca = longer();
+    Work extension = new CaExtension(host, new CertificateAction.Extend(ca, CA.key(), 3650));
+
+    extension.act(QUIET);
+    extension.verify(QUIET);
+
+    sh("openssl verify -CAfile ca.crt before.crt; openssl x509 -checkend 315000000 -in ca.crt");
+    assertThat(CertificateProbe.read(host).isDown(Instant.now().getEpochSecond()))
+        .as("until its programs have read it")
+        .isTrue();
+    LongerCas.put(new TrustFiles(host), LongerCas.read(host, ca), _ -> true);
+    assertThat(sh("embedded")).isEqualTo(host.text(CA.path()));
+  }
+
+  @Test
+  void aLongerCertificateThatAnotherKeyHasSignedTakesNoCasPlace() {
+    String forged =
+        sh(
+            "openssl pkey -pubout -in ca.key >pub; openssl x509 -new -subj /CN=kubernetes -force_pubkey pub -key other.key -days 999 | base64 -w0");
+
+    LongerCas.put(new TrustFiles(host), CertificateProbe.chain(forged).getFirst(), _ -> true);
+
+    sh("cmp ca.crt old.crt");
+  }
+
+  /// @param signing options of `openssl x509`
+  private Answer answered(String signing) {
+    Path request = folder.resolve("out/host.kubelet-client.csr");
+    Work asking =
+        new SigningAsked(
+            host,
+            new CertificateAction.Ask(CertificateUse.KUBELET_CLIENT, CURRENT, request.toString()));
+    asking.act(QUIET);
+    sh(
+        "cd ../../../..; pki=host/etc/kubernetes/pki; openssl x509 -req -in out/*.csr -out out/host.kubelet-client.crt "
+            + signing);
+    asking.act(QUIET);
+    asking.verify(QUIET);
+    CertificateSurvey survey =
+        new CertificateSurvey(
+            Instant.now().getEpochSecond(),
+            new TreeMap<>(Map.of("host", CertificateProbe.read(host))),
+            new TreeMap<>());
+    return Answers.in(folder.resolve("out"), survey).get("host.kubelet-client");
+  }
+
+  @Test
+  void anAnswerGoesInWithTheKeyThatHasWaited() {
+    Answer answer =
+        answered("-CA $pki/ca.crt -CAkey $pki/ca.key -copy_extensions copy -days 90 -outform der");
+    assertThat(answer.objection()).isEmpty();
+    CertificateFiles files =
+        new CertificateFiles(
+            _ -> host,
+            host,
+            new CertificateAction.Batch(
+                List.of(
+                    new Item(
+                        CertificateUse.KUBELET_CLIENT,
+                        CURRENT,
+                        Optional.empty(),
+                        0,
+                        Optional.of(answer.encoded()))),
+                List.of()));
+
+    files.install(QUIET);
+    files.forgetOld(files.read());
+
+    assertThat(sh("openssl x509 -noout -pubkey -checkend 7000000 -in " + CURRENT))
+        .startsWith(sh("openssl pkey -pubout -in " + CURRENT));
+    assertThat(sh("ls /var/lib/kubelet/pki/")).doesNotContain("kubegraft");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          other | -copy_extensions copy -days 90                              | not signed by the CA
+          ca    | -days 90                                                    | lacks these names: w
+          ca    | -copy_extensions copy -days 2                               | end after the old one
+          ca    | -copy_extensions copy -days 90 -subj /CN=system:node:w      | its subject is
+          ca    | -copy_extensions copy -days 90 -force_pubkey $pki/other.pub | not for the key
+          """)
+  void anAnswerThatWouldNotWorkIsTold(String ca, String options, String why) {
+    assertThat(
+            answered("-CA $pki/%1$s.crt -CAkey $pki/%1$s.key %2$s".formatted(ca, options))
+                .objection()
+                .orElse(""))
+        .contains(why);
+  }
+}

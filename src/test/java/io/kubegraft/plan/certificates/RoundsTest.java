@@ -1,0 +1,287 @@
+package io.kubegraft.plan.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.CaChange;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Clusters;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.Specs;
+import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Operator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// The rules of a rotation. That nobody is ever locked out, whoever is killed, is `ModelTest`'s.
+class RoundsTest {
+
+  private static final String ONE = "k8s-node1";
+  private static final String TWO = "k8s-node2";
+  private static final String WORKER = "k8s-node4";
+  private static final Eviction EVICTION = new Eviction(false, false, 300);
+
+  private final ClusterSpec spec = Specs.example("4-add-etcd.ini");
+  private ClusterState state = cluster("v1.35.4").state();
+  private Keyring keyring = of(Rotated.CA, "key");
+
+  private static Clusters cluster(String version) {
+    Clusters cluster = new Clusters();
+    cluster.version = version;
+    return cluster;
+  }
+
+  private static Keyring of(Rotated what, String name) {
+    Keyring keyring = new Keyring(what, name);
+    IntStream.rangeClosed(1, 6).forEach(n -> keyring.add("k8s-node" + n, true, n < 4, n < 4));
+    return keyring;
+  }
+
+  /// @param options `back`, `finish`, and hosts to do without
+  private Plan plan(String... options) {
+    List<String> all = List.of(options);
+    return Rounds.plan(
+        spec,
+        keyring.found(state),
+        new RotationRequest(
+            keyring.what,
+            all.contains("back"),
+            all.contains("finish"),
+            all.stream().filter(it -> !it.matches("back|finish")).collect(Collectors.toSet()),
+            EVICTION));
+  }
+
+  private Plan run(String... options) {
+    Plan plan = plan(options);
+    assertThat(plan.refusals()).isEmpty();
+    for (Step step : plan.steps()) {
+      for (Runnable change : keyring.changes(step.host(), (TrustAction) step.action())) {
+        change.run();
+        keyring.assertAllWorks();
+      }
+    }
+    return plan;
+  }
+
+  private static String refusal(Plan plan) {
+    assertThat(plan.steps()).isEmpty();
+    return plan.refusals().stream()
+        .map(it -> it.what() + "\n" + it.next().inWords(Operator.unknown()))
+        .collect(Collectors.joining());
+  }
+
+  private static List<String> turns(Plan plan) {
+    return plan.steps().stream()
+        .flatMap(step ->
+            step.action() instanceof TrustAction.Turn turn
+                ? Stream.of(turn.stage().id() + " " + step.host())
+                : Stream.empty())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void itStopsBeforeTheLastRoundUntilTheOperatorSaysSo(Rotated what) {
+    keyring = of(what, "key");
+
+    assertThat(turns(run())).noneMatch(it -> it.matches("(serve|drop) .*"));
+    assertThat(keyring.on(ONE).loaded).hasSize(2);
+    assertThat(keyring.on(ONE).server).isEqualTo("old");
+    assertThat(plan().steps()).isEmpty();
+
+    run("finish");
+    keyring.assertOnly("new");
+    assertThat(plan("finish").nothingToDo()).isTrue();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void untilThenThereIsAWayBack(Rotated what) {
+    keyring = of(what, "key");
+    run();
+
+    assertThat(refusal(plan("back", "finish"))).contains("may be in use");
+    run("back");
+    run("finish");
+
+    keyring.assertOnly("old");
+    assertThat(refusal(plan("back"))).contains("no way back");
+  }
+
+  @Test
+  void inTheLastRoundThereIsNone() {
+    run();
+    keyring.rotations.replaceAll(it -> it.at(Stage.SERVE, List.of()));
+
+    assertThat(refusal(plan("back"))).contains("round 3 has begun", "certs rotate ca --finish");
+    assertThat(turns(plan())).contains("drop " + ONE);
+  }
+
+  @Test
+  void nothingIsDroppedByTheRunThatHasJustReplacedIt() {
+    run();
+    keyring.on(TWO).client = "old";
+
+    assertThat(refusal(plan("finish"))).contains("round 2 is not finished");
+    assertThat(turns(run())).containsExactly("use " + TWO);
+  }
+
+  @Test
+  void aWorkerThatHasRenewedByTheOldCaMeanwhileGetsAnotherCertificate() {
+    run();
+    keyring.on(WORKER).client = "old";
+
+    assertThat(turns(run("finish"))).startsWith("use " + WORKER);
+  }
+
+  @Test
+  void noRoundEndsWithoutAWorkerThatIsOff() {
+    keyring.off.add(WORKER);
+
+    Plan plan = run();
+
+    assertThat(turns(plan)).hasSize(5).allMatch(it -> it.startsWith("trust "));
+    assertThat(plan.leftOut()).singleElement().matches(it -> it.host().equals(WORKER));
+  }
+
+  @Test
+  void unlessTheOperatorSaysSoAndThenItIsMendedLater() {
+    keyring.off.add(WORKER);
+    run(WORKER);
+    run("finish", WORKER);
+    assertThat(keyring.rotations)
+        .singleElement()
+        .matches(it -> !it.isUnderWay() && it.absent().equals(List.of(WORKER)));
+    assertThat(plan().leftOut()).hasSize(1);
+
+    keyring.off.clear();
+    Plan plan = run();
+
+    assertThat(turns(plan)).containsExactly("use " + WORKER, "drop " + WORKER);
+    assertThat(plan.steps()).anyMatch(step -> step.action() instanceof TrustAction.RestartPods);
+    keyring.assertOnly("new");
+  }
+
+  @Test
+  void noControlPlaneCanBeDoneWithout() {
+    assertThat(refusal(plan(TWO))).contains("--without takes workers");
+    keyring.off.add(TWO);
+
+    assertThat(refusal(plan())).contains("remove --offline " + TWO);
+  }
+
+  @Test
+  void aNodeThatTheInventoryLacksIsNotLockedOutUnasked() {
+    state = cluster("v1.35.4").node("stranger", 99, Map.of(), List.of()).state();
+
+    assertThat(refusal(plan())).contains("would be locked out: stranger");
+    assertThat(plan("stranger").steps()).isNotEmpty();
+  }
+
+  @Test
+  void whilePodsHaveTheirTokensFromSecretsNoneIsRestarted() {
+    state = cluster("v1.23.9").state();
+
+    assertThat(refusal(plan())).contains("needs Kubernetes 1.24");
+  }
+
+  @Test
+  void oneGoesAtATime() {
+    keyring.rotations.add(Rotation.begun(Rotated.ETCD_CA, "1"));
+
+    assertThat(refusal(plan())).contains("certs rotate etcd-ca");
+  }
+
+  @Test
+  void aWorkerThatSaysItHasTheKeyGetsNone() {
+    keyring.on(WORKER).plane = true;
+
+    assertThat(plan().steps())
+        .noneMatch(step -> step.host().equals(WORKER) && step.action() instanceof TrustAction.Keys);
+  }
+
+  @Test
+  void aCaWhoseKeyIsElsewhereIsNotOurs() {
+    keyring.hosts.values().forEach(host -> host.signs = "");
+
+    assertThat(refusal(plan())).contains("has its key");
+  }
+
+  @Test
+  void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
+    keyring.pods =
+        List.of(
+            new PodInfo(
+                "a",
+                "bare",
+                "1",
+                WORKER,
+                Optional.empty(),
+                false,
+                false,
+                List.of(),
+                List.of(),
+                new Resources(0, 0, 1),
+                Set.of(),
+                Map.of(),
+                Set.of()));
+
+    assertThat(refusal(plan())).contains("a/bare", "--force");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"key, 9", "key1, 3"})
+  void onlyAKeyWithKubespraysNameIsRotatedTwice(String name, int restarts) {
+    keyring = of(Rotated.ENCRYPTION_KEY, name);
+    run();
+
+    assertThat(turns(run("finish"))).hasSize(restarts);
+    keyring.assertOnly("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "USE, old, old, old, lacks the CA that stays",
+    "USE, old new, old, old,",
+    "READY, old new, old, old, admin is still|kubelet-client is still",
+    "SERVE, old new, new, old,",
+    "DROP, old new, new, old, apiserver is still",
+    "DROP, old new, new, new,"
+  })
+  void noStageBeginsBeforeAHostShowsThatItMay(
+      Stage stage, String file, String client, String server, String why) {
+    keyring.on(ONE).file = List.of(file.split(" "));
+    keyring.on(ONE).client = client;
+    keyring.on(ONE).server = server;
+
+    assertThat(
+            new CaChange("new", "old")
+                .objection(stage, keyring.found(state).certificates().of(ONE))
+                .orElse(""))
+        .matches(why == null ? "" : ".*(" + why + ").*");
+  }
+
+  @Test
+  void noFileOfASharedKeyGoesBackToAnEarlierStageInTheLastRound() {
+    Rotation renaming = Rotation.begun(Rotated.ENCRYPTION_KEY, "1").at(Stage.RENAME, List.of());
+
+    assertThat(Stream.of(Stage.values()).filter(stage -> renaming.allows(stage, true)))
+        .containsExactly(Stage.RENAME);
+  }
+}

@@ -1,0 +1,82 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/// The story of rotations with three control planes and etcd as a service, while clients are
+/// served.
+@Story(minutes = 40, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+class KubesprayRotationIT extends RotationStory {
+
+  @Override
+  void begin(Lab lab, Kubegraft kubegraft) {
+    kubegraft.growToThreeOfEach();
+  }
+
+  @Override
+  String inventory() {
+    return "examples/4-add-etcd.ini";
+  }
+
+  @Override
+  List<String> controlPlanes() {
+    return List.of("k8s-node1", "k8s-node2", "k8s-node3");
+  }
+
+  @Override
+  void run(Lab lab, String... words) {
+    System.out.println(new Kubegraft(lab, here).watched(words).ended().mustBeOk());
+  }
+
+  @Test
+  @Order(30)
+  void theOldCaEndsWithTheLastRoundAndNoRequestOfAPodFails(Lab lab) {
+    rotateCa(lab);
+
+    assertWorks(lab);
+    for (String host : lab.nodes()) {
+      assertThat(
+              lab.must(host, "curl -fsS 127.0.0.1:10249/metrics | grep ^rest_client_requests_total")
+                  .lines())
+          .as("requests of kube-proxy on %s", host)
+          .allMatch(line -> line.contains("code=\"20"));
+    }
+  }
+
+  @Test
+  @Order(50)
+  void theEncryptionKeyEndsAsKubesprayWouldWriteIt(Lab lab) {
+    encrypt(lab, "key");
+    String before = encryptionFile(lab, Lab.CONTROL_PLANE);
+
+    run(lab, certs("rotate", "encryption-key", "--yes"));
+    run(lab, certs("rotate", "encryption-key", "--finish", "--yes"));
+
+    String secret =
+        encryptionFile(lab, Lab.CONTROL_PLANE).replaceAll("(?s).*secret: (\\S+).*", "$1");
+    assertThat(before).doesNotContain(secret);
+    assertThat(new String(Base64.getDecoder().decode(secret), StandardCharsets.US_ASCII))
+        .matches("\\p{Graph}{32}");
+    controlPlanes()
+        .forEach(host ->
+            assertThat(encryptionFile(lab, host))
+                .isEqualTo(before.replaceAll("secret: \\S+", "secret: " + secret)));
+    assertThat(storedBy(lab)).isEqualTo("key");
+    assertWorks(lab);
+  }
+
+  @Test
+  @Order(60)
+  void kubeadmJoinsAControlPlaneToWhatIsLeft(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, here);
+    kubegraft.run("remove", "k8s-node3", "--accept-even", "--yes", "-i", inventory()).mustBeOk();
+    kubegraft.apply(0, "-i", inventory());
+
+    assertWorks(lab);
+  }
+}

@@ -1,0 +1,282 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Every CA and key is replaced on one cluster. After each, the old credential is refused by the
+/// real server, and a Secret from before is read.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class RotationStory {
+
+  static final String PKI = "/etc/kubernetes/pki/";
+
+  private static final String ENCRYPTION = PKI + "secrets_encryption.yaml";
+
+  /// etcdctl as the API server's client, unless `$cert` and `$key` are set anew.
+  private static final String ETCDCTL =
+      """
+      ctl=$(command -v etcdctl || echo "/proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl")
+      etcdctl() { "$ctl" --endpoints https://127.0.0.1:2379 --cacert "$ca" --cert "$cert" --key "$key" "$@"; }
+      flag() { sed -n "s/.*--etcd-$1=//p" /etc/kubernetes/manifests/kube-apiserver.yaml; }
+      ca=$(flag cafile) cert=$(flag certfile) key=$(flag keyfile)
+      """;
+
+  @TempDir static Path here;
+  @TempDir static Path there;
+
+  /// Starts the cluster.
+  abstract void begin(Lab lab, Kubegraft kubegraft);
+
+  abstract String inventory();
+
+  abstract List<String> controlPlanes();
+
+  /// To its good end.
+  abstract void run(Lab lab, String... words);
+
+  @Test
+  @Order(10)
+  void withALongerCaTheKubeconfigFromBeforeGoesOn(Lab lab) {
+    begin(lab, new Kubegraft(lab, here));
+    lab.spreadImages();
+    lab.kubectl("create", "secret", "generic", "stored", "--from-literal=written=before");
+    sh(lab, "cp /etc/kubernetes/admin.conf /root/before.conf");
+
+    run(lab, certs("renew", "--extend-ca=20y", "--yes"));
+
+    sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
+    String lasts = " | openssl x509 -checkend 600000000\n";
+    String embedded = " | sed -n 's/.*certificate-authority-data: //p' | base64 -d" + lasts;
+    for (String host : lab.nodes()) {
+      lab.must(
+          host,
+          "set -e\ncat " + PKI + "ca.crt" + lasts + "cat /etc/kubernetes/kubelet.conf" + embedded);
+    }
+    sh(
+        lab,
+        "set -e\nkubectl -n kube-public get cm cluster-info -ojsonpath={.data.kubeconfig}"
+            + embedded
+            + "kubectl get cm kube-root-ca.crt -ojsonpath='{.data.ca\\.crt}'"
+            + lasts
+            + "cat "
+            + PKI
+            + "front-proxy-ca.crt"
+            + lasts);
+    new Kubegraft(lab, here)
+        .run(certs("renew", "--extend-ca=20y", "--plan", "--detailed-exitcode"))
+        .mustBeOk();
+    assertWorks(lab);
+  }
+
+  @Test
+  @Order(20)
+  void theOldServiceAccountKeyEndsWithTheLastRound(Lab lab) {
+    sh(
+        lab,
+        """
+        set -e
+        kubectl create token default >/root/before.token
+        kubectl create -f - <<'END'
+        {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
+         "metadata": {"name": "ci", "annotations": {"kubernetes.io/service-account.name": "default"}}}
+        END
+        """);
+    String before = "$(cat /root/before.token)";
+
+    run(lab, certs("rotate", "service-account-key", "--yes"));
+    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("200");
+    run(lab, certs("rotate", "service-account-key", "--finish", "--yes"));
+
+    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("401");
+    assertThat(
+            answerTo(
+                lab,
+                "-H \"Authorization: Bearer $(kubectl get secret ci -ojsonpath={.data.token} | base64 -d)\""))
+        .isEqualTo("200");
+    assertWorks(lab);
+  }
+
+  /// @param more options of both runs
+  void rotateCa(Lab lab, String... more) {
+    Kubegraft kubegraft = new Kubegraft(lab, here);
+    sh(
+        lab,
+        "for part in certificate key; do sed -n \"s/.*client-$part-data: //p\" /etc/kubernetes/admin.conf | base64 -d; done >/root/before.pem; cp "
+            + PKI
+            + "ca.crt /root/before.crt");
+
+    run(
+        lab,
+        certs(
+            Stream.concat(Stream.of("rotate", "ca", "--yes"), Stream.of(more))
+                .toArray(String[]::new)));
+
+    sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
+    assertThat(answerTo(lab, "--cert /root/before.pem")).isEqualTo("200");
+    assertThat(kubegraft.run("status", "-i", inventory()).oneLine())
+        .contains("certs rotate ca --finish");
+    assertThat(kubegraft.run(certs("renew", "--add-name=api.example.org", "--yes")).oneLine())
+        .contains("must be finished first");
+    run(
+        lab,
+        certs(
+            Stream.concat(Stream.of("rotate", "ca", "--finish", "--yes"), Stream.of(more))
+                .toArray(String[]::new)));
+
+    assertThat(answerTo(lab, "--cert /root/before.pem")).isEqualTo("401");
+    sh(lab, "! kubectl get cm -A -oyaml | grep -F -e \"$(sed -n 3p /root/before.crt)\"");
+  }
+
+  @Test
+  @Order(35)
+  void theOldCaOfTheFrontProxyEndsWithTheLastRound(Lab lab) {
+    sh(
+        lab,
+        "cd "
+            + PKI
+            + "; cat front-proxy-client.crt front-proxy-client.key >/root/proxy.pem; sed -n 3p front-proxy-ca.crt >/root/proxy.line");
+    String asAnybody =
+        "--cert /root/proxy.pem -H 'X-Remote-User: anybody' -H 'X-Remote-Group: system:masters'";
+    Kubegraft kubegraft = new Kubegraft(lab, here);
+
+    kubegraft.watched(certs("rotate", "front-proxy-ca", "--yes")).ended().mustBeOk();
+    assertThat(answerTo(lab, asAnybody)).isEqualTo("200");
+    kubegraft.watched(certs("rotate", "front-proxy-ca", "--finish", "--yes")).ended().mustBeOk();
+
+    assertThat(answerTo(lab, asAnybody)).isEqualTo("401");
+    sh(lab, "! kubectl get cm -A -oyaml | grep -F -f /root/proxy.line");
+  }
+
+  /// Its restarts of the API servers also make the pods connect anew, by the CA that they have
+  /// read.
+  @Test
+  @Order(40)
+  void theOldCaOfEtcdEndsWithTheLastRound(Lab lab) {
+    sh(lab, ETCDCTL + "cp $cert /root/etcd.crt; cp $key /root/etcd.key");
+    String asking = ETCDCTL + "cert=/root/etcd.crt key=/root/etcd.key; etcdctl member list";
+
+    run(lab, certs("rotate", "etcd-ca", "--yes"));
+    sh(lab, asking);
+    run(lab, certs("rotate", "etcd-ca", "--finish", "--yes"));
+
+    assertThat(lab.sh(Lab.CONTROL_PLANE, asking).exit()).isNotZero();
+    assertWorks(lab);
+  }
+
+  /// As Kubespray turns it on.
+  void encrypt(Lab lab, String name) {
+    for (String host : controlPlanes()) {
+      lab.must(
+          host,
+          """
+          set -e
+          umask 077
+          cat >%1$s <<END
+          apiVersion: apiserver.config.k8s.io/v1
+          kind: EncryptionConfiguration
+          resources:
+            - resources: [secrets] # ours
+              providers:
+              - secretbox:
+                  keys:
+                  - name: %2$s
+                    secret: $(printf %%032d 7 | base64)
+              - identity: {}
+          END
+          file=$(readlink -f %1$s)
+          sed "/- --secure-port/i\\\\    - --encryption-provider-config=$file" /etc/kubernetes/manifests/kube-apiserver.yaml >/etc/kubernetes/next
+          old=$(pgrep -x kube-apiserver)
+          mv /etc/kubernetes/next /etc/kubernetes/manifests/kube-apiserver.yaml
+          sleep 2; kill -KILL "$old" || :
+          """
+              .formatted(ENCRYPTION, name));
+    }
+    for (String host : controlPlanes()) {
+      Lab.until(
+          "an API server that encrypts",
+          Duration.ofMinutes(4),
+          () ->
+              lab.sh(
+                          host,
+                          "pgrep -f '^kube-apiserver.*encryption-prov' && curl -fsk https://127.0.0.1:6443/readyz")
+                      .exit()
+                  == 0);
+    }
+    sh(lab, "kubectl get secrets -A -ojson | kubectl replace -f -");
+    assertThat(storedBy(lab)).isEqualTo(name);
+  }
+
+  /// The name of the key under which etcd has the Secret.
+  String storedBy(Lab lab) {
+    return sh(
+            lab,
+            ETCDCTL
+                + "etcdctl get /registry/secrets/default/stored | grep -ao '^k8s:enc:secretbox:v1:[a-z0-9-]*' | cut -d: -f5")
+        .strip();
+  }
+
+  String encryptionFile(Lab lab, String host) {
+    return lab.must(host, "cat " + ENCRYPTION);
+  }
+
+  String[] certs(String... words) {
+    return Stream.of(Stream.of("certs"), Stream.of(words), Stream.of("-i", inventory()))
+        .flatMap(all -> all)
+        .toArray(String[]::new);
+  }
+
+  static String sh(Lab lab, String script) {
+    return lab.must(Lab.CONTROL_PLANE, script);
+  }
+
+  /// The status that every API server gives to a client with these options of curl.
+  private String answerTo(Lab lab, String options) {
+    return controlPlanes().stream()
+        .map(host ->
+            sh(
+                lab,
+                "curl -sk -o /dev/null -w %{http_code} "
+                    + options
+                    + " https://10.200.70.1"
+                    + host.substring(host.length() - 1)
+                    + ":6443/api"))
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  /// A new Service needs the controller manager, and kube-proxy must hear of it; the exec needs the
+  /// API server's way to a kubelet.
+  void assertWorks(Lab lab) {
+    assertThat(
+            lab.kubectl("get", "secret", "stored", "-ogo-template={{.data.written|base64decode}}"))
+        .isEqualTo("before");
+    lab.kubectl("wait", "--for=condition=Ready", "nodes", "--all", "--timeout=1m");
+    lab.kubectl("expose", "deployment", "web", "--name=proof", "--port=8080");
+    String asking =
+        "kubectl exec deploy/web -- timeout 3 wget -qO- http://$(kubectl get svc proof -ojsonpath={.spec.clusterIP}):8080";
+    Lab.until(
+        "a packet through a new Service",
+        Duration.ofMinutes(2),
+        () -> lab.sh(Lab.CONTROL_PLANE, asking).exit() == 0);
+    lab.kubectl("delete", "service", "proof");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "configmaps")).doesNotContain("kubegraft");
+    for (String host : lab.nodes()) {
+      assertThat(
+              lab.must(
+                  host,
+                  "find /run /etc /root /var/lib/kubelet/pki -xdev -name '*.kubegraft*'; grep -rs kubegraft-signer /etc/kubernetes; :"))
+          .isEmpty();
+    }
+    new Kubegraft(lab, here).run(certs("--expiring=300d")).mustBeOk();
+  }
+}
