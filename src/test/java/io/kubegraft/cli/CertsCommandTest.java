@@ -19,6 +19,11 @@ class CertsCommandTest {
           certs renew --add-name a.example.org:6443   | is no DNS name and no address
           certs renew --add-name 10.0.0.300           | is no DNS name and no address
           certs renew --out plan.json                 | needs --plan
+          certs renew --extend-ca 10d                 | at least 30 days
+          certs renew --requests pom.xml              | is a file
+          certs rotate                                | WHAT
+          certs rotate etcd                           | expected ca, etcd-ca, front-proxy-ca
+          certs -o json rotate ca                     | options belong behind `rotate`
           certs --expiring 30d renew                  | --expiring 30d
           """)
   void whatCannotBeMeantIsRefusedBeforeAnyHostIsContacted(String typed, String answer) {

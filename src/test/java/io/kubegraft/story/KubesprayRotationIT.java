@@ -36,8 +36,30 @@ class KubesprayRotationIT extends RotationStory {
   @Test
   @Order(30)
   void theOldCaEndsWithTheLastRoundAndNoRequestOfAPodFails(Lab lab) {
+    String dns = uids(lab, "k8s-app=kube-dns");
+    String web = uids(lab, "app=web");
+    lab.kubectl(
+        "-n",
+        "kube-system",
+        "create",
+        "pdb",
+        "dns",
+        "--selector=k8s-app=kube-dns",
+        "--max-unavailable=0");
+    assertThat(
+            new Kubegraft(lab, there)
+                .run(certs("rotate", "ca", "--drain-timeout=45", "--yes"))
+                .oneLine())
+        .contains("is not evicted", "disruption budget");
+    assertThat(uids(lab, "k8s-app=kube-dns")).isEqualTo(dns);
+    String proxies = uids(lab, "k8s-app=kube-proxy");
+    lab.kubectl("-n", "kube-system", "delete", "pdb", "dns");
+
     rotateCa(lab);
 
+    assertThat(uids(lab, "k8s-app=kube-dns").split(" ")).doesNotContain(dns.split(" "));
+    assertThat(uids(lab, "k8s-app=kube-proxy")).as("none is evicted twice").isEqualTo(proxies);
+    assertThat(uids(lab, "app=web")).as("pods without a role").isEqualTo(web);
     assertWorks(lab);
     for (String host : lab.nodes()) {
       assertThat(
@@ -46,6 +68,10 @@ class KubesprayRotationIT extends RotationStory {
           .as("requests of kube-proxy on %s", host)
           .allMatch(line -> line.contains("code=\"20"));
     }
+  }
+
+  private static String uids(Lab lab, String label) {
+    return lab.kubectl("get", "pods", "-A", "-l", label, "-ojsonpath={.items[*].metadata.uid}");
   }
 
   @Test

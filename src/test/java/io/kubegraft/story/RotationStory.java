@@ -103,6 +103,12 @@ abstract class RotationStory {
                 lab,
                 "-H \"Authorization: Bearer $(kubectl get secret ci -ojsonpath={.data.token} | base64 -d)\""))
         .isEqualTo("200");
+    assertThat(
+            answerTo(
+                lab,
+                "-H \"Authorization: Bearer $(kubectl exec deploy/web -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)\""))
+        .as("the token of a pod without a role, which was not restarted")
+        .isEqualTo("200");
     assertWorks(lab);
   }
 

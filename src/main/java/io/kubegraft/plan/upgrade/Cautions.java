@@ -136,7 +136,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
         .surroundings()
         .caEnds()
         .map(day ->
-            "the cluster's CA ends on %s, and with it the certificates that the upgrade renews"
+            "the cluster's CA ends on %s, and with it the certificates that the upgrade renews; `kubegraft certs renew --extend-ca 10y` extends it"
                 .formatted(day));
   }
 }
