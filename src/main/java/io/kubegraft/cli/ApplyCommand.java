@@ -88,9 +88,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
             .stream()
             .map(CommandWords::shown)
             .collect(Collectors.joining(" ", "kubegraft ", ""));
-    return command
-        .request()
-        .carryOut(output, run, this, Optional.of(new AgreedPlan(plan, kept, typed)));
+    return command.carryOut(new AgreedPlan(plan, kept, typed), output, run, this);
   }
 
   /// The command that made a saved plan, ready to make it again.

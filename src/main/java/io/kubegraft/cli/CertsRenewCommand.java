@@ -9,8 +9,12 @@ import io.kubegraft.operation.certificates.Revive;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.OfflineRun;
+import io.kubegraft.session.OutputFormat;
+import io.kubegraft.session.RunSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,17 +162,28 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Integer call() {
     CertsCommand.refuseOptionsBefore(spec);
-    RenewalRequest wanted = wanted();
     doing.check();
+    return ifDown(output, revive -> doing.carryOut(revive, output, run, spec))
+        .orElseGet(() -> doing.carryOut(output, run, this, spec));
+  }
+
+  @Override
+  public int carryOut(
+      AgreedPlan saved, OutputFormat shown, RunSettings settings, InventoryCommand applying) {
+    return ifDown(shown, revive -> revive.carryOut(true, Optional.of(saved)))
+        .orElseGet(() -> PlanningCommand.super.carryOut(saved, shown, settings, applying));
+  }
+
+  /// @return the exit code, if the cluster is down for its certificates
+  private Optional<Integer> ifDown(OutputFormat shown, Function<Revive, Integer> reviving) {
+    RenewalRequest wanted = wanted();
     Inventory inventory = sources.read();
     try (CertificateHosts hosts = CertificateHosts.of(inventory, ssh)) {
-      if (hosts.needRevival()) {
-        Revive revive =
-            new Revive(
-                hosts, wanted, new OfflineRun(inventory, ssh, output, operator(), operator()));
-        return doing.withoutApi(revive::plan, () -> revive.carryOut(run.yes()));
-      }
+      return Optional.of(
+              new Revive(
+                  hosts, wanted, new OfflineRun(inventory, ssh, shown, operator(), operator())))
+          .filter(_ -> hosts.needRevival())
+          .map(reviving);
     }
-    return doing.carryOut(output, run, this, spec);
   }
 }

@@ -89,7 +89,11 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
       Planned planned = Planned.of(request.operation(), session);
       Plan plan = planned.plan();
       OutputFormat.print(rendered(plan, Forecasts.expected(plan, Forecasts.past())));
-      saving.save(planned, spec, format == Views.PlanFormat.TEXT ? System.out : System.err);
+      saving.save(
+          planned.plan(),
+          planned.state().settings().caFingerprint(),
+          spec,
+          format == Views.PlanFormat.TEXT ? System.out : System.err);
       return Results.exitCode(plan, detailedExitCode);
     }
   }

@@ -1,6 +1,6 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.plan.Plan;
+import io.kubegraft.operation.certificates.Revive;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.session.Planned;
@@ -11,8 +11,6 @@ import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
 import java.util.Optional;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -39,16 +37,13 @@ final class PlanOrDoOptions {
   }
 
   /// For a cluster that is down.
-  ///
-  /// @param showing shows the plan
-  /// @param running gives the exit code
-  int withoutApi(Supplier<Plan> showing, IntSupplier running) {
+  int carryOut(Revive revive, OutputOptions output, RunOptions run, CommandSpec parsed) {
     if (!planOnly) {
-      return running.getAsInt();
+      return revive.carryOut(run.yes(), Optional.empty());
     }
-    int exitCode = Results.exitCode(showing.get(), detailed);
-    saving.refuse("a saved plan is for a cluster that works");
-    return exitCode;
+    Revive.Shown shown = revive.plan();
+    saving.save(shown.plan(), shown.cluster(), parsed, output.people());
+    return Results.exitCode(shown.plan(), detailed);
   }
 
   /// Shows the plan, and carries it out unless only the plan was asked for.
@@ -72,7 +67,8 @@ final class PlanOrDoOptions {
                     Forecasts.expected(planned.plan(), Forecasts.past()));
             case JSON -> PlanJson.render(planned.plan(), command.operator(), Optional.empty());
           });
-      saving.save(planned, parsed, output.people());
+      saving.save(
+          planned.plan(), planned.state().settings().caFingerprint(), parsed, output.people());
       return Results.exitCode(planned.plan(), detailed);
     }
   }

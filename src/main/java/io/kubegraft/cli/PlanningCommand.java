@@ -18,6 +18,13 @@ interface PlanningCommand extends InventoryCommand {
   /// Reads the inventory, and refuses options that can't be right. Connects to nobody.
   Request request();
 
+  /// @param applying the command that was typed now
+  /// @return the exit code
+  default int carryOut(
+      AgreedPlan saved, OutputFormat output, RunSettings run, InventoryCommand applying) {
+    return request().carryOut(output, run, applying, Optional.of(saved));
+  }
+
   record Request(Inventory inventory, HostLogins ssh, Operation<?> operation) {
     /// @param ready done before anything is connected to
     Session open(Runnable ready) {

@@ -1,13 +1,11 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.problem.Code;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.PlanFile;
-import io.kubegraft.session.Planned;
-import io.kubegraft.session.RefusedException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,14 +42,6 @@ final class SaveOptions {
     }
   }
 
-  /// Where a plan can't be saved.
-  void refuse(String why) {
-    if (file != null) {
-      throw new RefusedException(
-          Code.CERTIFICATES_EXPIRED, "not saved to " + file + ": " + why, Next.kubegraft("apply"));
-    }
-  }
-
   /// What can't be done is said before anything is connected to.
   void check() {
     file().ifPresent(PlanFile::check);
@@ -59,21 +49,23 @@ final class SaveOptions {
 
   /// Saves the plan, if that is wanted and there is one.
   ///
+  /// @param cluster the fingerprint of its CA
   /// @param command that made it
   /// @param people where they look
-  void save(Planned planned, CommandSpec command, PrintStream people) {
-    file().ifPresent(to -> save(to, planned, command, people));
+  void save(Plan plan, String cluster, CommandSpec command, PrintStream people) {
+    file().ifPresent(to -> save(to, plan, cluster, command, people));
   }
 
-  private static void save(PlanFile to, Planned planned, CommandSpec command, PrintStream people) {
-    if (!planned.plan().refusals().isEmpty()) {
+  private static void save(
+      PlanFile to, Plan plan, String cluster, CommandSpec command, PrintStream people) {
+    if (!plan.refusals().isEmpty()) {
       people.println("\nNot saved to " + to.path() + ": the plan is refused.");
       return;
     }
     List<String> words =
         CommandLineText.words(
             command.commandLine().getParseResult(), SaveOptions::saysWhatIsPlanned);
-    to.save(planned.plan(), planned.state().settings().caFingerprint(), words);
+    to.save(plan, cluster, words);
     Next apply =
         words.contains(CommandWords.HIDDEN)
             ? to.apply().as("with the same -e: their values are not saved")

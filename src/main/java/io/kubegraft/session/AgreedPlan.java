@@ -1,5 +1,6 @@
 package io.kubegraft.session;
 
+import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
 import io.kubegraft.problem.Code;
 
@@ -11,7 +12,14 @@ import io.kubegraft.problem.Code;
 public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
   /// @throws RefusedException if it isn't the plan that was saved
   Planned same(Planned now) {
-    String cluster = now.state().settings().caFingerprint();
+    demand(now.plan(), now.state().settings().caFingerprint());
+    return now;
+  }
+
+  /// The same for a cluster that is down.
+  ///
+  /// @param cluster the fingerprint of its CA
+  public void demand(Plan now, String cluster) {
     if (!cluster.equals(saved.cluster())) {
       throw refused(
           "is for another cluster: its CA is "
@@ -20,7 +28,7 @@ public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
               + cluster);
     }
     PlanDifference difference =
-        PlanDifference.between(saved.fingerprint(), SavedPlan.fingerprint(now.plan()));
+        PlanDifference.between(saved.fingerprint(), SavedPlan.fingerprint(now));
     if (!difference.isNone()) {
       throw refused(
           "no longer fits. Since it was saved ("
@@ -29,7 +37,6 @@ public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
               + " has changed:\n  "
               + String.join("\n  ", difference.lines()));
     }
-    return now;
   }
 
   private RefusedException refused(String why) {

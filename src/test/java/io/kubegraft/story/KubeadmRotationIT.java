@@ -122,7 +122,9 @@ class KubeadmRotationIT extends RotationStory {
     assertThat(kubegraft.run(certs("renew", "--yes")).oneLine())
         .contains("kubegraft certs renew --extend-ca 10y");
 
-    System.out.println(kubegraft.run(certs("renew", "--extend-ca", "10y", "--yes")).mustBeOk());
+    String saved = here.resolve("revival.plan").toString();
+    kubegraft.run(certs("renew", "--extend-ca", "10y", "--plan", "--out", saved)).mustBeOk();
+    System.out.println(kubegraft.run("apply", saved).mustBeOk());
     assertThat(kubegraft.run(certs("renew", "--extend-ca", "10y", "--yes")).mustBeOk())
         .contains("pods evicted");
 

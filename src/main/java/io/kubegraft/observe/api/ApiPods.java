@@ -2,6 +2,7 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.cluster.PodInfo;
@@ -73,16 +74,23 @@ public record ApiPods(List<PodInfo> ready, List<PodInfo> unready) {
   private static boolean asks(Pod pod, Set<String> bound) {
     String namespace = pod.getMetadata().getNamespace();
     return pod.getMetadata().getDeletionTimestamp() == null
-        && FromApi.orEmpty(pod.getSpec().getVolumes()).stream()
-            .filter(volume -> volume.getProjected() != null)
-            .flatMap(volume -> FromApi.orEmpty(volume.getProjected().getSources()).stream())
-            .anyMatch(source -> source.getServiceAccountToken() != null)
+        && FromApi.orEmpty(pod.getSpec().getVolumes()).stream().anyMatch(ApiPods::hasToken)
         && Stream.of(
                 ACCOUNT + namespace + ":" + pod.getSpec().getServiceAccountName(),
                 ACCOUNTS + ":" + namespace,
                 ACCOUNTS,
                 "system:authenticated")
             .anyMatch(bound::contains);
+  }
+
+  /// Before Kubernetes 1.21 it came from a Secret.
+  private static boolean hasToken(Volume volume) {
+    if (volume.getProjected() == null) {
+      return volume.getSecret() != null
+          && FromApi.text(volume.getSecret().getSecretName()).contains("-token-");
+    }
+    return FromApi.orEmpty(volume.getProjected().getSources()).stream()
+        .anyMatch(source -> source.getServiceAccountToken() != null);
   }
 
   private static boolean isReady(Pod pod) {

@@ -115,6 +115,16 @@ public final class CertificateProbe {
     return probe.found(clock - now);
   }
 
+  /// Of the cluster's CA, as its API would tell it; empty if no control plane was read.
+  public static String fingerprint(CertificateSurvey survey) {
+    return survey.controlPlanes().stream()
+        .flatMap(host -> survey.of(host).trust().places().stream())
+        .filter(place -> place.path().equals("/etc/kubernetes/admin.conf"))
+        .flatMap(place -> Fingerprint.ofBase64Pem(place.encoded()).stream())
+        .findFirst()
+        .orElse("");
+  }
+
   /// The certificates of a PEM text in base64; none if it is damaged.
   public static List<X509Certificate> chain(String encoded) {
     try {

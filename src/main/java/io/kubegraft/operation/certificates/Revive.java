@@ -1,11 +1,13 @@
 package io.kubegraft.operation.certificates;
 
 import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.plan.certificates.Revival;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.problem.Next;
+import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.Consent;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.OfflineRun;
@@ -17,19 +19,24 @@ import java.util.Optional;
 
 /// Brings back a cluster whose certificates have expired, by an {@link OfflineRun}.
 public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun run) {
+  /// @param cluster the fingerprint of its CA
+  public record Shown(Plan plan, String cluster) {}
+
   /// Shows the plan.
-  public Plan plan() {
-    Plan plan = planFor(hosts.survey());
+  public Shown plan() {
+    CertificateSurvey found = hosts.survey();
+    Plan plan = planFor(found);
     show(plan);
-    return plan;
+    return new Shown(plan, CertificateProbe.fingerprint(found));
   }
 
   /// @param yes whether the operator has agreed beforehand
   /// @return the exit code
-  public int carryOut(boolean yes) {
+  public int carryOut(boolean yes, Optional<AgreedPlan> agreed) {
     OfflineRun.tryOutFolder();
     CertificateSurvey found = hosts.survey();
     Plan plan = planFor(found);
+    agreed.ifPresent(saved -> saved.demand(plan, CertificateProbe.fingerprint(found)));
     if (run.output().format() == Views.Format.TEXT || plan.steps().isEmpty()) {
       show(plan);
     }
