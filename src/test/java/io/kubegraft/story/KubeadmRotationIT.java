@@ -34,7 +34,8 @@ class KubeadmRotationIT extends RotationStory {
   @Override
   void run(Lab lab, String... words) {
     List<String> all = List.of(words);
-    String kind = all.contains("renew") ? "longer-ca" : all.contains("--finish") ? "drop" : "use";
+    String first = all.contains("renew") ? "longer-ca" : all.contains("etcd-ca") ? "trust" : "use";
+    String kind = all.contains("--finish") ? "drop" : first;
     new Kubegraft(lab, there).killedAt(kind, "restarting", words);
     System.out.println(new Kubegraft(lab, here).run(words).mustBeOk());
   }

@@ -10,6 +10,8 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.RunAtWork;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.view.Golden;
@@ -52,7 +54,7 @@ class StatusTextTest {
           SampleClusters.NOW);
 
   @Test
-  void whatIsWrongWithTheEndpointIsToldToPeopleAndPrograms() {
+  void aWrongEndpointAndAnUnfinishedRotationAreToldToPeopleAndPrograms() {
     StatusText.Status status =
         new StatusText.Status(
                 GOOD.cluster(),
@@ -64,11 +66,16 @@ class StatusTextTest {
                 Optional.empty(),
                 GOOD.now(),
                 Map.of(),
-                Optional.of("a:6443 leads only to n1"))
+                Optional.of("a:6443 leads only to n1"),
+                List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())))
             .with(Map.of());
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 leads");
     assertThat(StatusJson.render(status)).containsPattern("\"endpointTrouble\" ?: ?\"a:6443 leads");
+    assertThat(StatusText.render(status, Look.plain()).replaceAll("\\s+", " "))
+        .contains("certs rotate ca --finish");
+    assertThat(StatusJson.render(status))
+        .contains("the rotation of the CA waits for its last round");
   }
 
   @Test
