@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -327,7 +328,8 @@ class TrustFilesTest {
             Instant.now().getEpochSecond(),
             new TreeMap<>(Map.of("host", CertificateProbe.read(host))),
             new TreeMap<>());
-    return Answers.in(folder.resolve("out"), survey).get("host.kubelet-client");
+    return Objects.requireNonNull(
+        Answers.in(folder.resolve("out"), survey).get("host.kubelet-client"));
   }
 
   @Test
