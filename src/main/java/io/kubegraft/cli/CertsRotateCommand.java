@@ -67,7 +67,7 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "HOST",
       split = ",",
       description =
-          "Let rounds end without these workers if they can't be reached. The same command mends them later.")
+          "Let rounds end without these workers. With another CA they are locked out, until a later run with --finish mends them.")
   private List<String> without = new ArrayList<>();
 
   @Mixin private DrainOptions pods = new DrainOptions();

@@ -98,12 +98,19 @@ public record HostCertificates(
         .max(Comparator.comparingLong(HostCertificate::ends));
   }
 
-  /// A bundle may have a CA on which no certificate here depends.
+  /// A bundle may have a CA on which no certificate here depends, or one twice.
   public boolean isNeeded(HostCertificate certificate) {
     return certificate.use() != CertificateUse.CA
-        || all.stream()
-            .anyMatch(it ->
-                it.use() != CertificateUse.CA && issuerOf(it).equals(Optional.of(certificate)));
+        || (!certificate.isOfARotation()
+            && all.stream()
+                .anyMatch(it ->
+                    it.use() != CertificateUse.CA
+                        && it.issuer().equals(Optional.of(certificate.publicKey())))
+            && of(CertificateUse.CA)
+                .filter(ca ->
+                    ca.path().equals(certificate.path())
+                        && ca.publicKey().equals(certificate.publicKey()))
+                .noneMatch(ca -> ca.ends() > certificate.ends()));
   }
 
   /// As after `kubeadm certs renew` without a restart.

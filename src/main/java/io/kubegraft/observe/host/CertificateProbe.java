@@ -159,6 +159,8 @@ public final class CertificateProbe {
         .flatMap(line -> chain(line.get(3)).stream().limit(1))
         .map(one -> of(CertificateUse.APISERVER_LOOPBACK, "", "", "", one, "", ""))
         .forEach(all::add);
+    HostTrust trust = trust();
+    all.addAll(shorterCopies(trust, all));
     // Of several users in one kubeconfig, the one that kubeadm has put there.
     all.sort(
         Comparator.comparing(HostCertificate::use)
@@ -182,7 +184,24 @@ public final class CertificateProbe {
         word("kubelet"),
         facts.containsKey("openssl"),
         numbers("free").min().orElse(Long.MAX_VALUE),
-        trust());
+        trust);
+  }
+
+  /// In kubeconfigs, of a CA that somebody has extended only in its file.
+  private List<HostCertificate> shorterCopies(HostTrust trust, List<HostCertificate> listed) {
+    List<HostCertificate> files =
+        listed.stream().filter(it -> it.use() == CertificateUse.CA).toList();
+    return trust.places().stream()
+        .filter(place ->
+            !place.isSpare() && files.stream().noneMatch(ca -> ca.path().equals(place.path())))
+        .flatMap(place ->
+            chain(place.encoded()).stream()
+                .filter(one ->
+                    files.stream()
+                        .anyMatch(
+                            ca -> ca.publicKey().equals(digest(one)) && ca.ends() > ends(one)))
+                .map(one -> of(CertificateUse.CA, place.path(), "", place.encoded(), one, "", "")))
+        .toList();
   }
 
   private HostTrust trust() {

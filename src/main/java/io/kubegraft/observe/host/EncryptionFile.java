@@ -167,6 +167,19 @@ public final class EncryptionFile {
     }
   }
 
+  /// Of `KEYS`, `TRUST` and `USE`, what a file has that {@link #demandOwn} accepts.
+  ///
+  /// @param secret empty if there is no new key
+  Set<Stage> shown(String live, Rotation rotation, String secret) {
+    if (secret.isEmpty() || tree(live).equals(tree(text))) {
+      return secret.isEmpty() ? Set.of() : Set.of(Stage.KEYS);
+    }
+    boolean writesOld = tree(live).equals(tree(at(Stage.TRUST, rotation, secret)));
+    return writesOld == rotation.back()
+        ? Set.of(Stage.KEYS, Stage.TRUST, Stage.USE)
+        : Set.of(Stage.KEYS, Stage.TRUST);
+  }
+
   /// @param secret the new key, in base64
   public String at(Stage stage, Rotation rotation, String secret) {
     if (rotation.back() && stage == Stage.DROP) {

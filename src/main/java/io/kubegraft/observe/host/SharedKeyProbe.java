@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Reads where a control plane has its service account key or its encryption key.
 public final class SharedKeyProbe {
@@ -24,8 +26,8 @@ public final class SharedKeyProbe {
     Map<String, String> facts = new HashMap<>();
     host.must(
             Script.of("find the " + what.inWords(), "observe/host/shared-key.sh")
-                .arguments(List.of(what.from()))
-                .then(what.id().replace('-', '_') + " \"$1\""),
+                .arguments(List.of(what.from(), what.to(), rotation.kept()))
+                .then(what.id().replace('-', '_') + " \"$@\""),
             LIMIT)
         .lines()
         .map(line -> line.split(" ", 2))
@@ -39,6 +41,9 @@ public final class SharedKeyProbe {
             facts.getOrDefault("public", ""),
             facts.getOrDefault("digest", ""),
             false,
+            Stream.of(Rotation.Stage.values())
+                .filter(stage -> facts.containsKey(stage.id()))
+                .collect(Collectors.toSet()),
             Optional.ofNullable(facts.get("obstacle")));
   }
 
@@ -52,8 +57,15 @@ public final class SharedKeyProbe {
           host.readText(path).orElseThrow(() -> new IllegalArgumentException("is not on the host"));
       EncryptionFile file =
           EncryptionFile.of(host.readText(path + rotation.what().from()).orElse(live));
-      file.demandOwn(live, rotation, host.readText(path + rotation.what().to()).orElse("").strip());
-      return new SharedKey(path, "", file.digest(), file.keepsName(), Optional.empty());
+      String secret = host.readText(path + rotation.what().to()).orElse("").strip();
+      file.demandOwn(live, rotation, secret);
+      return new SharedKey(
+          path,
+          "",
+          file.digest(),
+          file.keepsName(),
+          file.shown(live, rotation, secret),
+          Optional.empty());
     } catch (IllegalArgumentException e) {
       return SharedKey.unfit(path + " " + e.getMessage());
     }

@@ -35,7 +35,8 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
     Rotated what = wanted.what();
     CertificateSurvey certificates =
         CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks());
-    Rotation rotation = api.rotations().of(what).orElse(Rotation.begun(what, ""));
+    Rotation rotation =
+        api.rotations().of(what).map(wanted::goesOnWith).orElse(Rotation.begun(what, ""));
     boolean unlisted =
         what == Rotated.SERVICE_ACCOUNT_KEY && api.accountTokens().accepted().isEmpty();
     SortedMap<String, SharedKey> keys = new TreeMap<>(NameOrder.COUNTED);

@@ -123,7 +123,7 @@ final class DueCertificates {
         has.of(CertificateUse.CA)
             .filter(ca -> has.isNeeded(ca) && !extended.contains(ca.publicKey()))
             .filter(ca -> has.hasExpired(ca.publicKey(), now))
-            .findFirst();
+            .min(Comparator.comparingLong(HostCertificate::ends));
     if (expired.isPresent()) {
       expiredCa(host, "a copy of the CA in %s has expired".formatted(expired.get().path()));
       return List.of();
@@ -261,7 +261,8 @@ final class DueCertificates {
       return Optional.of(
           new Item(it.use(), it.path(), Optional.empty(), 0, answer.map(Answer::encoded)));
     }
-    if (installed && !it.isDueWithin(wanted.within().orElse(URGENT), now)) {
+    // The folder may still have the answers of last year.
+    if (installed && it.begins() > now - URGENT && !isUrgent(it)) {
       return Optional.empty();
     }
     if (answer.isPresent() && !installed) {
@@ -292,8 +293,12 @@ final class DueCertificates {
         .findFirst();
   }
 
+  boolean isUrgent(HostCertificate it) {
+    return it.isDueWithin(wanted.within().orElse(URGENT), now);
+  }
+
   private Optional<Item> cannot(String host, HostCertificate it, String why, Next next) {
-    if (it.isDueWithin(wanted.within().orElse(URGENT), now)) {
+    if (isUrgent(it)) {
       leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,

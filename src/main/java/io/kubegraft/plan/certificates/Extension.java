@@ -111,14 +111,20 @@ public final class Extension {
                             own.keyPath(),
                             days)))
             .findFirst();
-    if (extend.isEmpty()) {
+    String why =
+        "%s ends %s, and can't be extended: no host has its key, or another CA has signed it"
+            .formatted(ca.path(), HostCertificate.time(ca.ends()));
+    Next next =
+        Next.words(
+            "have it signed anew where it was issued, and put that in this file on one host");
+    if (extend.isEmpty() && due.isUrgent(ca)) {
       due.leaveOut(
           survey.controlPlanes().stream().findFirst().orElse(survey.hosts().firstKey()),
           Code.CERTIFICATE_RENEWAL,
-          "%s can't be extended: no host has its key, or another CA has signed it"
-              .formatted(ca.path()),
-          Next.words(
-              "have it signed anew where it was issued, and put that in this file on one host"));
+          why,
+          next);
+    } else if (extend.isEmpty()) {
+      due.note(new Note(why));
     }
     return extend;
   }

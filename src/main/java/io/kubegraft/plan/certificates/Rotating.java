@@ -31,6 +31,9 @@ interface Rotating {
   /// The hosts that have its key, by name.
   List<Pair> holders();
 
+  /// Whether any of them has the old one and the new one beside it.
+  boolean hasCopies();
+
   /// Empty for a host that has no part in that stage.
   Optional<Task> task(String host, Stage stage);
 

@@ -121,6 +121,11 @@ final class RotatingCa implements Rotating {
   }
 
   @Override
+  public boolean hasCopies() {
+    return core.stream().anyMatch(host -> CaChange.of(rotation, survey.of(host)).isPresent());
+  }
+
+  @Override
   public Optional<Task> task(String host, Stage stage) {
     HostCertificates has = survey.of(host);
     List<String> places =

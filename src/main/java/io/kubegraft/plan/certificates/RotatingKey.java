@@ -87,6 +87,11 @@ record RotatingKey(
   }
 
   @Override
+  public boolean hasCopies() {
+    return keys.values().stream().anyMatch(key -> key.shown().contains(Stage.KEYS));
+  }
+
+  @Override
   public Optional<Task> task(String host, Stage stage) {
     if (stage == Stage.TOKENS) {
       return holdersOfTokens(survey.of(host));
@@ -100,7 +105,7 @@ record RotatingKey(
                         List.of(encrypts() || stage == Stage.USE ? key.path() : key.publicPath()),
                         List.of(),
                         API_SERVER,
-                        false)));
+                        stage.round() < 3 && !key.shown().contains(stage))));
   }
 
   private Optional<String> headline(Stage stage) {

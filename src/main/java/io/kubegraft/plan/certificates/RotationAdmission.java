@@ -135,6 +135,10 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
       if (has.all().isEmpty() || (!isCore(host) && !wanted.what().concernsWorkers())) {
         continue;
       }
+      Next without =
+          isCore(host)
+              ? Next.none()
+              : Next.applyWith("--without " + host).as("or go on without it");
       Optional<Refusal> refusal =
           has.wrongClock()
               .map(why ->
@@ -148,7 +152,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
                           new Refusal(
                               why.code(), host + ": " + why.what(), why.next().thenApply())));
       if (refusal.isPresent()) {
-        return refusal;
+        return refusal.map(it -> new Refusal(it.code(), it.what(), it.next().then(without)));
       }
       boolean unfinished =
           has.all().stream().anyMatch(it -> it.replaces().isPresent())
@@ -158,7 +162,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
       if (!has.damaged().isEmpty() || (!begun && (unfinished || has.isDown(survey.now())))) {
         return refused(
             host + ": a certificate has expired or is damaged, or its renewal is not finished",
-            Next.kubegraft("certs renew").thenApply());
+            Next.kubegraft("certs renew").thenApply().then(without));
       }
     }
     return Optional.empty();

@@ -3,6 +3,7 @@ package io.kubegraft.plan.certificates;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
@@ -21,6 +22,8 @@ import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
+import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -49,6 +53,26 @@ public final class Rounds {
       SortedMap<String, SharedKey> keys,
       List<PodInfo> pods,
       List<String> tokenSecrets) {
+
+    /// A worker may answer, and still be unable to take part.
+    private Found without(List<String> workers) {
+      SortedMap<String, HostCertificates> read = new TreeMap<>(certificates.hosts());
+      SortedMap<String, Problem> unread = new TreeMap<>(certificates.unread());
+      workers.stream()
+          .filter(host -> read.containsKey(host))
+          .forEach(host -> {
+            read.remove(host);
+            unread.put(host, new Problem(Code.ROTATION, "--without names it", Next.none()));
+          });
+      return new Found(
+          state,
+          new CertificateSurvey(certificates.now(), read, unread),
+          leaders,
+          rotations,
+          keys,
+          pods,
+          tokenSecrets);
+    }
 
     Optional<Rotation> rotation(Rotated what) {
       return rotations.stream().filter(it -> it.what() == what).findFirst();
@@ -121,7 +145,12 @@ public final class Rounds {
     this.absent = unread.stream().filter(wanted.without()::contains).toList();
   }
 
-  public static Plan plan(ClusterSpec spec, Found found, RotationRequest wanted) {
+  public static Plan plan(ClusterSpec spec, Found all, RotationRequest wanted) {
+    Found found =
+        all.without(
+            wanted.without().stream()
+                .filter(host -> !new RotationAdmission(spec, all, wanted).isCore(host))
+                .toList());
     Optional<Refusal> refusal = new RotationAdmission(spec, found, wanted).refusal();
     if (refusal.isPresent()) {
       return Plan.refused(refusal.get());
@@ -143,6 +172,16 @@ public final class Rounds {
     List<Refusal> refusals = rotating.refusals();
     if (!refusals.isEmpty()) {
       return Plan.refused(refusals.getFirst());
+    }
+    if (rotation.isUnderWay() && !rotating.hasCopies() && hasMark(source().host(), Stage.KEYS)) {
+      return withoutCopies();
+    }
+    if (!rotation.canTurn() && !wanted.finish()) {
+      notes.add(
+          new Note(
+              "this only finishes the rotation that began at "
+                  + rotation.id()
+                  + ". For another one, run the command again afterwards"));
     }
     if (!found.rotation(wanted.what()).equals(Optional.of(rotation))) {
       once(
@@ -175,6 +214,30 @@ public final class Rounds {
       end();
     }
     return done();
+  }
+
+  /// A snapshot of etcd brings back the ConfigMap of a rotation that the hosts have finished.
+  private Plan withoutCopies() {
+    String dropped = rotation.marks() + Stage.DROP.id();
+    if (holders.stream()
+        .allMatch(it ->
+            survey.of(it.host()).trust().marks().stream()
+                .anyMatch(mark -> mark.startsWith(dropped)))) {
+      once(
+          Phase.DROP_REST,
+          new TrustAction.End(wanted.what()),
+          "the hosts have finished this rotation; a snapshot has brought it back");
+      return new Plan(
+          steps.all(), List.of(), List.of(), List.of(), DueCertificates.opens(spec, steps));
+    }
+    return Plan.refused(
+        new Refusal(
+            Code.ROTATION,
+            "no host has the copies *%s and *%s any more, which this rotation needs"
+                .formatted(wanted.what().from(), wanted.what().to()),
+            Next.on(source().host(), "ls -l " + Shell.word(source().key()) + "*")
+                .as("put them back")
+                .thenApply()));
   }
 
   /// This run's own connections would end with what is dropped, if it has only just replaced it.
@@ -346,8 +409,9 @@ public final class Rounds {
       }
       notes.add(
           new Note(
-              "locked out until this command is run again when they are on: "
-                  + Many.names(absent)));
+              "locked out, until they work again and this mends them: " + Many.names(absent),
+              List.of(),
+              Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")));
       return;
     }
     if (isAhead(Stage.FORGET)) {

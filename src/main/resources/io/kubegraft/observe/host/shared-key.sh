@@ -8,7 +8,10 @@ encryption_key() {
   fi
 }
 
-# service_account_key END: a copy whose name ends so is the key from before a rotation.
+# has_public FILE KEY_FILE
+has_public() { [ -f "$2" ] && tr -d '\r\n' <"$1" | grep -qF -e "KEY-----$(public_of <"$2")-----END"; }
+
+# service_account_key FROM TO KEPT: how the names of a rotation's copies end.
 service_account_key() {
   key=$(pod_flag kube-apiserver service-account-signing-key-file) public=$(pod_flag kube-apiserver service-account-key-file)
   echo "path $key"
@@ -19,9 +22,12 @@ service_account_key() {
     echo "obstacle its API server has --service-account-key-file more than once"
   elif [ "$(readlink -f "$(pod_flag kube-controller-manager service-account-private-key-file)")" != "$(readlink -f "$key")" ]; then
     echo "obstacle its controller manager signs tokens with another file than $key"
-  elif ! tr -d '\r\n' <"$public" | grep -qF -e "KEY-----$(public_of <"$key")-----END"; then
+  elif ! has_public "$public" "$key"; then
     echo "obstacle $public does not have the PUBLIC KEY of $key, or there is no openssl"
   else
+    [ ! -e "$key$2" ] || echo "keys yes"
+    ! has_public "$public" "$key$2" || echo "trust yes"
+    ! has_public "$public$3" "$key" 2>/dev/null || echo "use yes"
     [ ! -e "$key$1" ] || key=$key$1
     echo "digest $(public_of <"$key" | sha256sum)"
   fi

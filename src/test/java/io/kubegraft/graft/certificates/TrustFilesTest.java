@@ -7,6 +7,7 @@ import io.kubegraft.cluster.Answer;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -295,6 +296,11 @@ class TrustFilesTest {
     assertThat(CertificateProbe.read(host).isDown(Instant.now().getEpochSecond()))
         .as("until its programs have read it")
         .isTrue();
+    HostCertificates has = CertificateProbe.read(host);
+    assertThat(has.of(CertificateUse.CA).filter(has::isNeeded))
+        .as("a copy that ends sooner is listed")
+        .extracting(HostCertificate::path)
+        .containsExactly(CA.path(), KUBECONFIG);
     LongerCas.put(new TrustFiles(host), LongerCas.read(host, ca), _ -> true);
     assertThat(sh("embedded")).isEqualTo(host.text(CA.path()));
   }

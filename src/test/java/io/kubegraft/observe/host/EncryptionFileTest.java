@@ -56,6 +56,10 @@ class EncryptionFileTest {
     String used = file.at(Stage.USE, ROTATION, "TkVX");
 
     file.demandOwn(used, ROTATION.toward(true), "TkVX");
+    assertThat(file.shown(used, ROTATION, "TkVX")).contains(Stage.USE);
+    assertThat(file.shown(used, ROTATION.toward(true), "TkVX"))
+        .containsOnly(Stage.KEYS, Stage.TRUST);
+    assertThat(file.shown(KUBESPRAYS, ROTATION, "TkVX")).containsOnly(Stage.KEYS);
     assertThatThrownBy(() ->
             file.demandOwn(
                 used.replace("- secrets", "- secrets\n  - configmaps"), ROTATION, "TkVX"))

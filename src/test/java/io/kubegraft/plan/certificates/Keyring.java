@@ -21,6 +21,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -132,6 +133,7 @@ public final class Keyring {
                 encrypts ? "" : "/pki/sa.pub",
                 "same",
                 encrypts && encryption.contains("name: key\n"),
+                shown(host),
                 Optional.empty()));
       }
     });
@@ -143,6 +145,18 @@ public final class Keyring {
         keys,
         pods,
         List.of());
+  }
+
+  private Set<Stage> shown(OnHost host) {
+    Set<Stage> shown = new HashSet<>(host.copies ? Set.of(Stage.KEYS) : Set.of());
+    if (host.file.stream().anyMatch(key -> key.endsWith(NEW))) {
+      shown.add(Stage.TRUST);
+    }
+    String signs = what == Rotated.ENCRYPTION_KEY ? host.file.getFirst() : host.signs;
+    if (!rotations.isEmpty() && signs.endsWith(kept())) {
+      shown.add(Stage.USE);
+    }
+    return shown;
   }
 
   private HostCertificates certificates(String name, OnHost host) {

@@ -377,6 +377,9 @@ class RenewalTest {
   void aCaThatAnotherHasSignedIsNotExtended() {
     found.hosts.values().forEach(host -> host.of(CertificateUse.CA).issuer = Optional.empty());
 
+    assertThat(extended(7300, Long.MAX_VALUE).nothingToDo()).isTrue();
+    found.hosts.values().forEach(host -> host.of(CertificateUse.CA).ends = Surveys.NOW + DAY);
+
     assertLeftOut(extended(7300, Long.MAX_VALUE), ONE, "can't be extended");
   }
 
@@ -395,12 +398,18 @@ class RenewalTest {
 
   @Test
   void ofACaElsewhereGoodAnswersAreInstalledAndAllElseIsAskedFor() {
+    found.on(ONE).of(CertificateUse.SCHEDULER).begins = Surveys.NOW - DAY;
     Plan plan =
         elsewhere(
             Map.of(
-                ONE + ".apiserver", new Answer("good", "2", Optional.empty()),
-                ONE + ".admin", new Answer("bad", "3", Optional.of("it lacks a name")),
-                ONE + ".scheduler", new Answer("in use", "1f", Optional.of("no key waits"))));
+                ONE + ".apiserver",
+                new Answer("good", "2", Optional.empty()),
+                ONE + ".admin",
+                new Answer("bad", "3", Optional.of("it lacks a name")),
+                ONE + ".controller-manager",
+                new Answer("of last year", "1f", Optional.of("no key waits")),
+                ONE + ".scheduler",
+                new Answer("in use", "1f", Optional.of("no key waits"))));
 
     assertThat(batch(plan, "renew/" + ONE).items())
         .flatMap(it -> it.answer().stream().toList())
@@ -411,7 +420,10 @@ class RenewalTest {
             plan.steps().stream()
                 .map(step -> step.action().inWords())
                 .collect(Collectors.joining()))
-        .contains("out/k8s-node1.admin.csr", "out/k8s-node2.apiserver.csr")
+        .contains(
+            "out/k8s-node1.admin.csr",
+            "out/k8s-node1.controller-manager.csr",
+            "out/k8s-node2.apiserver.csr")
         .doesNotContain("k8s-node1.apiserver.csr", "k8s-node1.scheduler.csr");
   }
 }

@@ -179,6 +179,34 @@ class RoundsTest {
   }
 
   @Test
+  void norNeedItWaitForOneThatAnswersAndIsBroken() {
+    assertThat(turns(run(WORKER))).hasSize(10).noneMatch(it -> it.endsWith(WORKER));
+  }
+
+  @Test
+  void aKeysFileThatWasPutBackIsWrittenAgainWhateverTheMarksSay() {
+    keyring = of(Rotated.ENCRYPTION_KEY, "key");
+    run();
+    keyring.on(TWO).file = List.of("key=old");
+
+    assertThat(refusal(plan("finish"))).contains("round 2 is not finished");
+    assertThat(turns(plan())).containsExactly("trust " + TWO, "use " + TWO);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRotationThatASnapshotBringsBackIsOnlyEnded(Rotated what) {
+    keyring = of(what, "key");
+    run();
+    Rotation saved = keyring.rotations.getFirst();
+    run("finish");
+    keyring.rotations.add(saved);
+
+    assertThat(run("finish").steps()).hasSize(1);
+    keyring.assertOnly("new");
+  }
+
+  @Test
   void noControlPlaneCanBeDoneWithout() {
     assertThat(refusal(plan(TWO))).contains("--without takes workers");
     keyring.off.add(TWO);
