@@ -2,6 +2,7 @@ package io.kubegraft.cluster;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a certificate on a host is for.
 public enum CertificateUse {
@@ -68,6 +69,11 @@ public enum CertificateUse {
   /// Whether clients outside the cluster's hosts may check it.
   public boolean isOfAServer() {
     return this == APISERVER || this == ETCD_SERVER || this == ETCD_PEER;
+  }
+
+  /// Every {@link #reader}.
+  public static Stream<String> readers() {
+    return Stream.of(values()).flatMap(use -> use.reader().stream());
   }
 
   /// The static pod that reads it only when it starts.

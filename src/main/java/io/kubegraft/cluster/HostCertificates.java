@@ -55,10 +55,10 @@ public record HostCertificates(
   }
 
   public boolean isDown(long now) {
-    return all.stream().anyMatch(it -> it.use().isVital() && it.isOrWasInvalid(now))
-        || all.stream()
-            .filter(it -> it.use().isVital())
-            .anyMatch(it -> it.issuer().filter(ca -> hasExpired(ca, now)).isPresent());
+    return all.stream()
+        .filter(it -> it.use().isVital())
+        .anyMatch(it ->
+            it.isOrWasInvalid(now) || it.issuer().filter(ca -> hasExpired(ca, now)).isPresent());
   }
 
   /// Whether a program here may have a copy of this CA that has expired.

@@ -57,6 +57,16 @@ public record HostTrust(
     return places.stream().filter(place -> publicKeys.stream().anyMatch(place::has));
   }
 
+  /// The paths of those.
+  public List<String> filesWith(Collection<String> publicKeys) {
+    return with(publicKeys).map(Place::path).distinct().toList();
+  }
+
+  /// Whether the extension of any CA is not finished here.
+  public boolean isExtending() {
+    return marks.stream().anyMatch(mark -> mark.startsWith(extending("")));
+  }
+
   /// The mark of a longer certificate of this CA that the host's programs have not read yet.
   public static String extending(String publicKey) {
     return "extending." + publicKey;

@@ -96,8 +96,9 @@ class KubesprayRotationIT extends RotationStory {
     assertWorks(lab);
   }
 
+  /// Before the encryption: that is turned on in the manifests alone, so no control plane may join.
   @Test
-  @Order(60)
+  @Order(45)
   void kubeadmJoinsAControlPlaneToWhatIsLeft(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, here);
     kubegraft.run("remove", "k8s-node3", "--accept-even", "--yes", "-i", inventory()).mustBeOk();

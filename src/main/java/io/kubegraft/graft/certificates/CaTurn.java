@@ -74,14 +74,14 @@ final class CaTurn {
     Optional<Pair> own = action.own();
     // The manifest before the bundle: a controller manager does not start with a bundle to sign by.
     own.filter(_ -> signsForPods(has)).ifPresent(pair -> signer(pair));
-    files.change(has.trust().with(change.both()), (_, all) -> with(with(all, dropped), kept));
+    files.change(has.trust().with(change.both()), all -> with(with(all, dropped), kept));
     if (action.stage() == Stage.USE && own.isPresent()) {
       files.run("from_input \"$1\" <\"$1$2\"", List.of(own.get().key(), rotation.kept()));
       own.filter(_ -> signsForPods(has)).ifPresent(pair -> signer(pair));
       // kubeadm and Kubespray sign with the first of a bundle.
       files.change(
           read().trust().with(change.both()).filter(place -> place.path().equals(own.get().path())),
-          (_, all) -> all.stream().sorted(Comparator.comparing(it -> !isOf(it, kept))).toList());
+          all -> all.stream().sorted(Comparator.comparing(it -> !isOf(it, kept))).toList());
     }
   }
 
@@ -94,7 +94,7 @@ final class CaTurn {
         });
     files.change(
         has.trust().with(change.both()),
-        (_, all) -> all.stream().filter(it -> !isOf(it, dropped)).toList());
+        all -> all.stream().filter(it -> !isOf(it, dropped)).toList());
     if (signsForPods(has)) {
       signing("");
     }

@@ -3,7 +3,6 @@ package io.kubegraft.graft.certificates;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.call.Certificates;
@@ -158,17 +157,8 @@ record CertificateFiles(
         .orElseThrow(() -> failure(item, "its CA is not on this host"));
   }
 
-  /// The kubelet last: it starts the others again.
   void restart(Progress progress) {
-    for (String program : batch.restarts()) {
-      progress.at("restarting " + program);
-      if (program.equals(Batch.KUBELET)) {
-        host.must(
-            "systemctl reset-failed kubelet.service; systemctl restart kubelet.service", LIMIT);
-      } else {
-        new StaticPod(host, program).end();
-      }
-    }
+    new Programs(host).restart(batch.restarts(), progress);
   }
 
   HostCertificates read() {

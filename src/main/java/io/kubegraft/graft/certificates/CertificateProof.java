@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// Waits until other programs show that new certificates are in use: servers by a handshake, the
 /// API server by its answer to each client, kubelet and controllers by their leases.
@@ -75,8 +74,7 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
     // A holder has another clock, so its lease is compared with itself.
     Map<String, Instant> first = new HashMap<>();
     List<String> elected =
-        Stream.of(CertificateUse.values())
-            .flatMap(use -> use.reader().stream())
+        CertificateUse.readers()
             .filter(batch().restarts()::contains)
             .filter(program -> !found.unelected().contains(program))
             .toList();

@@ -48,8 +48,7 @@ record LongerCas(Fleet fleet, Host host, List<Longer> cas, Consumer<Progress> lo
                 "[ ! -r /etc/etcd.env ] || { systemctl reset-failed etcd.service; systemctl restart --no-block etcd.service; }",
                 Duration.ofMinutes(1));
           }
-          new CertificateFiles(fleet::host, host, new Batch(List.of(), List.copyOf(restarts)))
-              .restart(progress);
+          new Programs(host).restart(restarts, progress);
         });
   }
 
@@ -70,7 +69,7 @@ record LongerCas(Fleet fleet, Host host, List<Longer> cas, Consumer<Progress> lo
             : List.of(HostTrust.extending(key)));
     files.change(
         has.trust().with(List.of(key)).filter(where),
-        (_, all) ->
+        all ->
             all.stream()
                 .map(old -> CaCertificates.isLonger(next, old) ? next : old)
                 .distinct()

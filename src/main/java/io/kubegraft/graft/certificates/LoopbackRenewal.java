@@ -1,15 +1,10 @@
 package io.kubegraft.graft.certificates;
 
 import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.graft.step.StaticPod;
-import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.host.CertificateProbe;
-import io.kubegraft.problem.Code;
-import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.view.run.Progress;
 import java.time.Duration;
@@ -20,8 +15,6 @@ import java.util.Optional;
 final class LoopbackRenewal implements Work {
   /// A kubelet waits up to five minutes before it starts a pod again that has ended often.
   private static final Duration LIMIT = Duration.ofMinutes(6);
-
-  private static final Duration PAUSE = Duration.ofMillis(300);
 
   private final Host host;
   private List<String> before = List.of();
@@ -40,24 +33,10 @@ final class LoopbackRenewal implements Work {
 
   @Override
   public void verify(Progress progress) {
-    try (LiveCluster cluster = LiveCluster.on(host)) {
-      new Waiting(LIMIT, PAUSE, progress)
-          .until(
-              () ->
-                  missing(cluster.api().ready())
-                      .map(why -> host.name() + ": its API server " + why),
-              Code.API_NOT_READY,
-              Next.on(
-                      host.name(),
-                      "crictl ps -a --name kube-apiserver; journalctl -u kubelet -n 30")
-                  .thenApply());
-    }
+    new Programs(host).awaitApiServer(LIMIT, this::missing, progress);
   }
 
-  private Optional<String> missing(Health ready) {
-    if (!ready.isHealthy()) {
-      return Optional.of("is " + ready.inWords());
-    }
+  private Optional<String> missing() {
     return before.containsAll(serials())
         ? Optional.of("shows no new loopback certificate")
         : Optional.empty();

@@ -64,11 +64,11 @@ record NewKeys(Host host, Host donor, TrustAction.Keys action, Rotation rotation
               .orElseThrow(() ->
                   new GeneralSecurityException(
                       own.key() + from + " is not the key of " + own.path()));
-      files.writeBeside(own.path(), from, TrustFiles.pem(List.of(ca)));
+      files.writeBeside(own.path(), from, Certificates.pem(List.of(ca)));
       files.writeBeside(
           own.path(),
           to,
-          TrustFiles.pem(
+          Certificates.pem(
               List.of(
                   CaCertificates.successor(
                       ca,

@@ -1,13 +1,9 @@
 package io.kubegraft.graft.certificates;
 
 import io.kubegraft.graft.step.StaticPod;
-import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
-import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction.Batch;
-import io.kubegraft.problem.Code;
-import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +22,6 @@ public record ServerRestart(
     BiPredicate<Consumer<Progress>, Progress> member) {
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Duration PAUSE = Duration.ofMillis(300);
 
   void of(CaReaders readers, Progress progress) {
     if (!readers.etcd() && !readers.apiServer()) {
@@ -43,21 +38,8 @@ public record ServerRestart(
 
   /// With the kubelet: that would wait twice as long before each further start of the pod.
   void apiServer(Progress progress) {
-    new CertificateFiles(
-            _ -> host, host, new Batch(List.of(), List.of(StaticPod.API_SERVER, Batch.KUBELET)))
-        .restart(progress);
-    try (LiveCluster cluster = LiveCluster.on(host)) {
-      new Waiting(LIMIT, PAUSE, progress)
-          .until(
-              () ->
-                  Optional.of(cluster.api().ready())
-                      .filter(ready -> !ready.isHealthy())
-                      .map(ready -> host.name() + ": its API server is " + ready.inWords()),
-              Code.API_NOT_READY,
-              Next.on(
-                      host.name(),
-                      "crictl ps -a --name kube-apiserver; journalctl -u kubelet -n 30")
-                  .thenApply());
-    }
+    Programs programs = new Programs(host);
+    programs.restart(List.of(StaticPod.API_SERVER, Batch.KUBELET), progress);
+    programs.awaitApiServer(LIMIT, Optional::empty, progress);
   }
 }

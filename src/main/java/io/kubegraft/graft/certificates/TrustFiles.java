@@ -21,7 +21,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -45,12 +45,11 @@ record TrustFiles(Host host) {
   }
 
   /// Changes the list of CAs in each of these places.
-  void change(
-      Stream<Place> places, BiFunction<Place, List<X509Certificate>, List<X509Certificate>> how) {
+  void change(Stream<Place> places, UnaryOperator<List<X509Certificate>> how) {
     List<Place> all = places.toList();
     for (Place place : all) {
       List<X509Certificate> old = CertificateProbe.chain(place.encoded());
-      List<X509Certificate> next = how.apply(place, old);
+      List<X509Certificate> next = how.apply(old);
       if (!next.equals(old)) {
         call("trust", List.of(place.path(), place.encoded(), Certificates.encoded(next)));
       }
@@ -108,11 +107,6 @@ record TrustFiles(Host host) {
   static PublicKey publicKey(String base64) throws IOException {
     return new JcaPEMKeyConverter()
         .getPublicKey(SubjectPublicKeyInfo.getInstance(Base64.getMimeDecoder().decode(base64)));
-  }
-
-  static String pem(List<X509Certificate> all) {
-    return new String(
-        Base64.getDecoder().decode(Certificates.encoded(all)), StandardCharsets.US_ASCII);
   }
 
   StepException failure(Code code, String what) {

@@ -1,4 +1,5 @@
-/// Signs certificates, puts them in place, and proves them. It needs hosts, and no live cluster.
+/// Signs certificates and CAs, replaces shared keys, and proves them. The steps of a
+/// `CertificateAction` need only hosts; those of a `TrustAction` need a live cluster, too.
 @NullMarked
 package io.kubegraft.graft.certificates;
 

@@ -40,7 +40,7 @@ public record ApiPods(List<PodInfo> ready, List<PodInfo> unready) {
                 pod ->
                     Optional.of(pod)
                         .filter(it -> asks(it, bound) && before.filter(made(it)::isAfter).isEmpty())
-                        .map(it -> new Found(PodReader.pod(it), isReady(it))))
+                        .map(it -> new Found(PodReader.pod(it), FromApi.isReady(it))))
             .stream()
             .flatMap(Optional::stream)
             .filter(it -> !it.pod().ended() && !it.pod().mirror())
@@ -91,11 +91,5 @@ public record ApiPods(List<PodInfo> ready, List<PodInfo> unready) {
     }
     return FromApi.orEmpty(volume.getProjected().getSources()).stream()
         .anyMatch(source -> source.getServiceAccountToken() != null);
-  }
-
-  private static boolean isReady(Pod pod) {
-    return pod.getStatus() != null
-        && FromApi.orEmpty(pod.getStatus().getConditions()).stream()
-            .anyMatch(it -> it.getType().equals("Ready") && it.getStatus().equals("True"));
   }
 }

@@ -52,6 +52,10 @@ public final class Certificates {
 
   /// Their PEM text in base64, as a kubeconfig has it.
   public static String encoded(List<X509Certificate> all) {
+    return Base64.getEncoder().encodeToString(pem(all).getBytes(StandardCharsets.US_ASCII));
+  }
+
+  public static String pem(List<X509Certificate> all) {
     StringBuilder pem = new StringBuilder();
     for (X509Certificate one : all) {
       try {
@@ -60,7 +64,7 @@ public final class Certificates {
         throw new IllegalStateException("a certificate that was read can be written", e);
       }
     }
-    return Base64.getEncoder().encodeToString(pem.toString().getBytes(StandardCharsets.US_ASCII));
+    return pem.toString();
   }
 
   public static String pem(String kind, byte[] der) {

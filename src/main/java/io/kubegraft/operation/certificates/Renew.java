@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Renews the certificates of a cluster that works.
 public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
@@ -43,8 +42,7 @@ public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
   }
 
   static Set<String> leaders(KubeApi api) {
-    return Stream.of(CertificateUse.values())
-        .flatMap(use -> use.reader().stream())
+    return CertificateUse.readers()
         .flatMap(program -> api.leases().ofProgram(program).stream())
         .map(Leases.Held::host)
         .collect(Collectors.toSet());

@@ -35,8 +35,10 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
     Rotated what = wanted.what();
     CertificateSurvey certificates =
         CertificateProbe.survey(session.fleet(), session.spec().namesWithRole(), session.forks());
-    Rotation rotation =
-        api.rotations().of(what).map(wanted::goesOnWith).orElse(Rotation.begun(what, ""));
+    List<Rotation> rotations = api.rotations().all();
+    Optional<Rotation> begun = rotations.stream().filter(it -> it.what() == what).findFirst();
+    Rotation rotation = begun.map(wanted::goesOnWith).orElse(Rotation.begun(what, ""));
+    boolean turns = begun.filter(it -> !it.equals(rotation)).isPresent();
     boolean unlisted =
         what == Rotated.SERVICE_ACCOUNT_KEY && api.accountTokens().accepted().isEmpty();
     SortedMap<String, SharedKey> keys = new TreeMap<>(NameOrder.COUNTED);
@@ -54,21 +56,16 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
         session.cluster().read(),
         certificates,
         Renew.leaders(api),
-        api.rotations().all(),
+        rotations,
         keys,
-        what.concernsWorkers() ? api.pods().asking(podsBefore(api)).ready() : List.of(),
+        what.concernsWorkers() ? api.pods().asking(podsBefore(api, turns)).ready() : List.of(),
         what == Rotated.SERVICE_ACCOUNT_KEY
             ? api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList()
             : List.of());
   }
 
   /// When the service account key turns round, all pods are old again.
-  private Optional<Instant> podsBefore(KubeApi api) {
-    boolean turns =
-        api.rotations()
-            .of(wanted.what())
-            .filter(it -> !wanted.goesOnWith(it).equals(it))
-            .isPresent();
+  private Optional<Instant> podsBefore(KubeApi api, boolean turns) {
     return api.rotations()
         .podsBefore(Rotation.configMap(wanted.what()))
         .filter(_ -> wanted.what().isCa() || !turns);

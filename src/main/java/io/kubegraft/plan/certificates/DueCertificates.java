@@ -3,23 +3,19 @@ package io.kubegraft.plan.certificates;
 import io.kubegraft.cluster.Answer;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
-import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -33,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -128,8 +123,7 @@ final class DueCertificates {
       expiredCa(host, "a copy of the CA in %s has expired".formatted(expired.get().path()));
       return List.of();
     }
-    if (wanted.extension().isEmpty()
-        && has.trust().marks().stream().anyMatch(it -> it.startsWith(HostTrust.extending("")))) {
+    if (wanted.extension().isEmpty() && has.trust().isExtending()) {
       notes.add(new Note("the extension of a CA is not finished", List.of(), EXTEND));
     }
     List<HostCertificate> due =
@@ -356,39 +350,7 @@ final class DueCertificates {
                         .formatted(pod, host, path)));
           }
         });
-    return new Batch(items, restarts(found.of(host), items));
-  }
-
-  static List<String> restarts(HostCertificates has, List<Item> items) {
-    List<String> restarts = new ArrayList<>();
-    items.forEach(item -> item.use().reader().ifPresent(restarts::add));
-    if (items.stream().anyMatch(item -> item.path().equals(has.mounts().get("kube-vip")))) {
-      restarts.add("kube-vip");
-    }
-    if (items.stream()
-        .map(Item::use)
-        .anyMatch(
-            use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
-      restarts.add(Batch.KUBELET);
-    }
-    return restarts;
-  }
-
-  /// What clients feel of these steps where no other server takes over.
-  static Optional<Note> alone(List<Step> steps, ClusterState state) {
-    String restarts =
-        steps.stream()
-            .map(step -> step.disrupts() instanceof Disruption.Restarts(String what, _) ? what : "")
-            .collect(Collectors.joining(" "));
-    if (restarts.contains("kube-apiserver") && state.api().servers().size() == 1) {
-      return Optional.of(
-          new Note(
-              "there is only one API server: the API is away for some seconds while it restarts"));
-    }
-    return Optional.of(
-            new Note(
-                "etcd has no member to spare: the API is away for some seconds while one restarts"))
-        .filter(_ -> restarts.contains("etcd") && state.etcd().voters().size() < 3);
+    return new Batch(items, CertificateRestarts.of(found.of(host), items));
   }
 
   boolean isLoopbackDue(String host) {
@@ -445,17 +407,11 @@ final class DueCertificates {
           new Note(
               "these are not renewed yet. Have each NAME.csr signed with its names and uses, put the certificate beside it as NAME.crt, and run the same command again"));
     }
-    return new Plan(steps.all(), List.of(), leftOut, List.copyOf(notes), opens(spec, steps));
+    return new Plan(
+        steps.all(), List.of(), leftOut, List.copyOf(notes), spec.withJumps(steps.hosts()));
   }
 
   boolean asks() {
     return !requests.isEmpty();
-  }
-
-  static SortedSet<String> opens(ClusterSpec spec, StepList steps) {
-    return spec.withJumps(
-        steps.all().stream()
-            .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
-            .collect(Collectors.toSet()));
   }
 }

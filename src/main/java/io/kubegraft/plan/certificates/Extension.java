@@ -146,7 +146,7 @@ public final class Extension {
   }
 
   private List<String> files(String host, List<Longer> some) {
-    return survey.of(host).trust().with(keys(some)).map(HostTrust.Place::path).distinct().toList();
+    return survey.of(host).trust().filesWith(keys(some));
   }
 
   private static List<String> keys(List<Longer> some) {

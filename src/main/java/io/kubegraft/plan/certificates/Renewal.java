@@ -126,7 +126,7 @@ public final class Renewal {
     configuration(names);
     hosts.stream().filter(host -> !survey.of(host).isCore()).forEach(host -> worker(host, spread));
     strangers();
-    DueCertificates.alone(steps.all(), state).ifPresent(due::note);
+    CertificateRestarts.alone(steps.all(), state).ifPresent(due::note);
     if (steps.all().isEmpty() && !due.asks()) {
       due.note(
           new Note(

@@ -4,9 +4,9 @@ import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +23,11 @@ interface Rotating {
       CaReaders readers,
       boolean undone) {}
 
-  List<Refusal> refusals();
+  /// Why it can't be rotated, a line for each reason.
+  List<String> obstacles();
+
+  /// Shows more of those.
+  Next look();
 
   /// From `TRUST` to the last one in which hosts change.
   List<Stage> stages();

@@ -5,7 +5,6 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -15,10 +14,8 @@ import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
-import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +58,7 @@ final class RotatingCa implements Rotating {
   }
 
   @Override
-  public List<Refusal> refusals() {
+  public List<String> obstacles() {
     List<String> why = new ArrayList<>();
     if (holders().isEmpty()) {
       why.add("no control plane and no etcd host has its key: it is replaced where it was issued");
@@ -69,13 +66,12 @@ final class RotatingCa implements Rotating {
     survey
         .hosts()
         .forEach((host, has) -> obstacle(host, has).ifPresent(what -> why.add(host + ": " + what)));
-    return why.isEmpty()
-        ? List.of()
-        : List.of(
-            new Refusal(
-                Code.ROTATION,
-                "the " + rotation.what().inWords() + " can't be rotated:" + Many.lines(why),
-                Next.kubegraft("certs").as("shows what each host has")));
+    return why;
+  }
+
+  @Override
+  public Next look() {
+    return Next.kubegraft("certs").as("shows what each host has");
   }
 
   private Optional<String> obstacle(String host, HostCertificates has) {
@@ -128,8 +124,7 @@ final class RotatingCa implements Rotating {
   @Override
   public Optional<Task> task(String host, Stage stage) {
     HostCertificates has = survey.of(host);
-    List<String> places =
-        has.trust().with(change.both()).map(HostTrust.Place::path).distinct().toList();
+    List<String> places = has.trust().filesWith(change.both());
     if (places.isEmpty() || !takesPart(host)) {
       return Optional.empty();
     }
@@ -176,7 +171,7 @@ final class RotatingCa implements Rotating {
         words + rotation.keptInWords(),
         !last && holder.host().equals(host) ? List.of(holder.key()) : List.of(),
         items,
-        new CaReaders(DueCertificates.restarts(has, items), false, false),
+        new CaReaders(CertificateRestarts.of(has, items), false, false),
         !items.isEmpty());
   }
 

@@ -11,10 +11,8 @@ import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
-import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
@@ -41,7 +39,7 @@ record RotatingKey(
   }
 
   @Override
-  public List<Refusal> refusals() {
+  public List<String> obstacles() {
     List<String> why = new ArrayList<>();
     keys.forEach((host, key) -> key.obstacle().ifPresent(what -> why.add(host + ": " + what)));
     if (why.isEmpty()
@@ -49,18 +47,17 @@ record RotatingKey(
         && keys.values().stream().map(SharedKey::digest).distinct().count() != 1) {
       why.add("the control planes do not all have the same one");
     }
-    return why.isEmpty()
-        ? List.of()
-        : List.of(
-            new Refusal(
-                Code.ROTATION,
-                "the " + rotation.what().inWords() + " can't be rotated:" + Many.lines(why),
-                Next.all(
-                    keys.keySet().stream()
-                        .map(host ->
-                            Next.on(
-                                host,
-                                "grep -r -e --encryption -e --service-account /etc/kubernetes/manifests")))));
+    return why;
+  }
+
+  @Override
+  public Next look() {
+    return Next.all(
+        keys.keySet().stream()
+            .map(host ->
+                Next.on(
+                    host,
+                    "grep -r -e --encryption -e --service-account /etc/kubernetes/manifests")));
   }
 
   @Override

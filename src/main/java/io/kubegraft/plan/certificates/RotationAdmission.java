@@ -4,7 +4,6 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
@@ -155,9 +154,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
         return refusal.map(it -> new Refusal(it.code(), it.what(), it.next().then(without)));
       }
       boolean unfinished =
-          has.all().stream().anyMatch(it -> it.replaces().isPresent())
-              || has.trust().marks().stream()
-                  .anyMatch(mark -> mark.startsWith(HostTrust.extending("")));
+          has.all().stream().anyMatch(it -> it.replaces().isPresent()) || has.trust().isExtending();
       boolean begun = found.rotation(wanted.what()).isPresent();
       if (!has.damaged().isEmpty() || (!begun && (unfinished || has.isDown(survey.now())))) {
         return refused(

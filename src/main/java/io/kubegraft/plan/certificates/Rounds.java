@@ -169,9 +169,13 @@ public final class Rounds {
   }
 
   private Plan plan() {
-    List<Refusal> refusals = rotating.refusals();
-    if (!refusals.isEmpty()) {
-      return Plan.refused(refusals.getFirst());
+    List<String> obstacles = rotating.obstacles();
+    if (!obstacles.isEmpty()) {
+      return Plan.refused(
+          new Refusal(
+              Code.ROTATION,
+              "the " + wanted.what().inWords() + " can't be rotated:" + Many.lines(obstacles),
+              rotating.look()));
     }
     if (rotation.isUnderWay() && !rotating.hasCopies() && hasMark(source().host(), Stage.KEYS)) {
       return withoutCopies();
@@ -227,8 +231,7 @@ public final class Rounds {
           Phase.DROP_REST,
           new TrustAction.End(wanted.what()),
           "the hosts have finished this rotation; a snapshot has brought it back");
-      return new Plan(
-          steps.all(), List.of(), List.of(), List.of(), DueCertificates.opens(spec, steps));
+      return new Plan(steps.all(), List.of(), List.of(), List.of(), spec.withJumps(steps.hosts()));
     }
     return Plan.refused(
         new Refusal(
@@ -473,7 +476,7 @@ public final class Rounds {
               List.of(),
               Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")));
     }
-    DueCertificates.alone(steps.all(), found.state()).ifPresent(notes::add);
-    return new Plan(steps.all(), List.of(), leftOut, notes, DueCertificates.opens(spec, steps));
+    CertificateRestarts.alone(steps.all(), found.state()).ifPresent(notes::add);
+    return new Plan(steps.all(), List.of(), leftOut, notes, spec.withJumps(steps.hosts()));
   }
 }

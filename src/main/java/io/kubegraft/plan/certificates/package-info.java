@@ -1,4 +1,4 @@
-/// Plans which certificates are renewed, and in which order.
+/// Plans which certificates are renewed, which CAs are extended, and the rounds of a rotation.
 @NullMarked
 package io.kubegraft.plan.certificates;
 

@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
 /// @param apiServer whether its API server does
 public record CaReaders(List<String> programs, boolean etcd, boolean apiServer) {
 
-  public static final CaReaders NONE = new CaReaders(List.of(), false, false);
-
   public CaReaders {
     programs = List.copyOf(programs);
   }

@@ -53,8 +53,6 @@ public sealed interface CertificateAction extends Action {
   record Batch(List<Item> items, List<String> restarts) {
     public static final String KUBELET = "kubelet";
 
-    public static final Batch NONE = new Batch(List.of(), List.of());
-
     public Batch {
       items = List.copyOf(items);
       restarts = List.copyOf(restarts);

@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Steps in the making. A step can only wait for one that is there already, so the list is in an
 /// order in which it could be done by hand.
@@ -60,6 +63,13 @@ public final class StepList {
   /// The step of a host, if it has one.
   public static List<Step> ifAny(Map<String, Step> steps, String host) {
     return Optional.ofNullable(steps.get(host)).stream().toList();
+  }
+
+  /// Inventory names of all that its steps contact.
+  public Set<String> hosts() {
+    return steps.stream()
+        .flatMap(step -> Stream.concat(Stream.of(step.host()), step.action().others().stream()))
+        .collect(Collectors.toSet());
   }
 
   public List<Step> all() {

@@ -23,14 +23,16 @@ import java.util.stream.Stream;
 /// What a step does to whom a cluster that works trusts: for a rotation, or for a longer CA.
 public sealed interface TrustAction extends Action {
 
-  private static Handling quiet(String kind) {
-    return new Handling(kind, OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+  private static Handling.Lane lane(boolean core) {
+    return core ? ALONE : PROXIES;
   }
 
-  private static Handling onHost(String kind, boolean core) {
-    return core
-        ? new Handling(kind, ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
-        : new Handling(kind, PROXIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+  private static Handling.Guarded guarded(boolean core) {
+    return core ? IF_IT_DISRUPTS_WITH_PATIENCE : IF_IT_DISRUPTS;
+  }
+
+  private static Handling.Watched watched(boolean core) {
+    return core ? WITH_WATCH : WITHOUT_WATCH;
   }
 
   private static List<PlannedFile> changed(Stream<String> paths) {
@@ -50,7 +52,7 @@ public sealed interface TrustAction extends Action {
   record Begin(Rotated what, boolean back) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("rotation");
+      return new Handling("rotation", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -66,7 +68,7 @@ public sealed interface TrustAction extends Action {
   record Keys(Rotated what, Pair own, Pair donor) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("new-key");
+      return new Handling("new-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -158,8 +160,13 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public Handling handling() {
-      return onHost(
-          stage.round() == 1 ? "trust" : stage.round() == 2 ? "use" : "drop", worker.isEmpty());
+      boolean core = worker.isEmpty();
+      return new Handling(
+          stage.round() == 1 ? "trust" : stage.round() == 2 ? "use" : "drop",
+          lane(core),
+          guarded(core),
+          watched(core),
+          CHANGES_HOST);
     }
 
     @Override
@@ -198,7 +205,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public Handling handling() {
-      return onHost("longer-ca", core);
+      return new Handling("longer-ca", lane(core), guarded(core), watched(core), CHANGES_HOST);
     }
 
     @Override
@@ -232,7 +239,7 @@ public sealed interface TrustAction extends Action {
   record Publish(String path, boolean frontProxy) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("publish-ca");
+      return new Handling("publish-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -267,7 +274,7 @@ public sealed interface TrustAction extends Action {
   record TokenSecrets(Pair source) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("token-secrets");
+      return new Handling("token-secrets", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -295,7 +302,7 @@ public sealed interface TrustAction extends Action {
   record Forget(Rotated what, Pair own) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("forget-key");
+      return new Handling("forget-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override
@@ -307,7 +314,7 @@ public sealed interface TrustAction extends Action {
   record End(Rotated what) implements TrustAction {
     @Override
     public Handling handling() {
-      return quiet("rotated");
+      return new Handling("rotated", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
     }
 
     @Override

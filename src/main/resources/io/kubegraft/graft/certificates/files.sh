@@ -70,7 +70,7 @@ install_pair() {
 forget() { rm -f "$1$aside" "$2$aside"; }
 
 # proven FILE KEY_FILE: the key that has waited for an answer is in its place now.
-proven() { rm -f "$1$aside" "$2$aside" "$2.kubegraft-next"; }
+proven() { forget "$1" "$2" && rm -f "$2.kubegraft-next"; }
 
 # answered FOLDER KEY_FILE CERTIFICATE: that key goes where new-key.sh puts its own.
 answered() {

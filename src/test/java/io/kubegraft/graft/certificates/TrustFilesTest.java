@@ -118,7 +118,7 @@ class TrustFilesTest {
                     new TrustAction.Worker("w", List.of("10.96.0.1", "kubernetes.default"))),
                 List.of(),
                 items,
-                CaReaders.NONE,
+                new CaReaders(List.of(), false, false),
                 List.of()),
             rotation);
     turn.changeFiles();

@@ -1,0 +1,52 @@
+package io.kubegraft.plan.certificates;
+
+import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.plan.step.CertificateAction.Batch;
+import io.kubegraft.plan.step.CertificateAction.Item;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// What restarts for new certificates, and what clients feel of it.
+final class CertificateRestarts {
+  private CertificateRestarts() {}
+
+  /// The programs that read these only when they start.
+  static List<String> of(HostCertificates has, List<Item> items) {
+    List<String> restarts = new ArrayList<>();
+    items.forEach(item -> item.use().reader().ifPresent(restarts::add));
+    if (items.stream().anyMatch(item -> item.path().equals(has.mounts().get("kube-vip")))) {
+      restarts.add("kube-vip");
+    }
+    if (items.stream()
+        .map(Item::use)
+        .anyMatch(
+            use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
+      restarts.add(Batch.KUBELET);
+    }
+    return restarts;
+  }
+
+  /// What clients feel of these steps where no other server takes over.
+  static Optional<Note> alone(List<Step> steps, ClusterState state) {
+    String restarts =
+        steps.stream()
+            .map(step -> step.disrupts() instanceof Disruption.Restarts(String what, _) ? what : "")
+            .collect(Collectors.joining(" "));
+    if (restarts.contains("kube-apiserver") && state.api().servers().size() == 1) {
+      return Optional.of(
+          new Note(
+              "there is only one API server: the API is away for some seconds while it restarts"));
+    }
+    return Optional.of(
+            new Note(
+                "etcd has no member to spare: the API is away for some seconds while one restarts"))
+        .filter(_ -> restarts.contains("etcd") && state.etcd().voters().size() < 3);
+  }
+}
