@@ -16,6 +16,22 @@ public record CaChange(String kept, String dropped) {
                 .map(dropped -> new CaChange(kept.publicKey(), dropped.publicKey())));
   }
 
+  /// By those of any of these hosts. Until it is made, the new one is a CA that nobody has.
+  public static CaChange among(Rotation rotation, List<HostCertificates> core) {
+    String inUse =
+        core.stream()
+            .filter(HostCertificates::isControlPlane)
+            .flatMap(has -> has.all().stream())
+            .filter(it -> it.use() != CertificateUse.CA && Rotated.caOf(it.use()) == rotation.what())
+            .flatMap(it -> it.issuer().stream())
+            .findFirst()
+            .orElse("");
+    return core.stream()
+        .flatMap(has -> of(rotation, has).stream())
+        .findFirst()
+        .orElse(rotation.back() ? new CaChange(inUse, "new") : new CaChange("new", inUse));
+  }
+
   public List<String> both() {
     return Stream.of(kept, dropped).distinct().toList();
   }
@@ -47,7 +63,7 @@ public record CaChange(String kept, String dropped) {
     boolean servers = stage == Rotation.Stage.DROP;
     Stream<String> signed =
         toReplace(has).stream()
-            .filter(it -> stage != Rotation.Stage.USE && (servers || !it.use().isOfAServer()))
+            .filter(it -> stage != Rotation.Stage.USE && (servers || !it.use().isCheckedByOthers()))
             .map(it -> it.path() + " is still of the CA that goes");
     Stream<String> shown =
         has.all().stream()

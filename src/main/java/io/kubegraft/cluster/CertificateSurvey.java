@@ -46,4 +46,11 @@ public record CertificateSurvey(
   public List<String> controlPlanes() {
     return hosts.keySet().stream().filter(host -> of(host).isControlPlane()).toList();
   }
+
+  /// Some of {@link HostTrust#otherKubeconfigs}, each as `PATH on HOST`.
+  public List<String> otherKubeconfigs(Predicate<HostTrust.Place> which) {
+    return hosts.keySet().stream()
+        .flatMap(host -> of(host).trust().otherKubeconfigs().stream().filter(which).map(place -> place.path() + " on " + host))
+        .toList();
+  }
 }

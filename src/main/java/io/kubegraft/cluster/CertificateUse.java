@@ -66,9 +66,9 @@ public enum CertificateUse {
         || this == APISERVER_ETCD_CLIENT;
   }
 
-  /// Whether clients outside the cluster's hosts may check it.
-  public boolean isOfAServer() {
-    return this == APISERVER || this == ETCD_SERVER || this == ETCD_PEER;
+  /// Whether programs may check it that kubegraft does not restart.
+  public boolean isCheckedByOthers() {
+    return this == APISERVER || this == FRONT_PROXY_CLIENT || this == ETCD_SERVER || this == ETCD_PEER;
   }
 
   /// Every {@link #reader}.

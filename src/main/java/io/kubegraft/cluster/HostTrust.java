@@ -8,13 +8,14 @@ import java.util.stream.Stream;
 
 /// Where a host has copies of CAs, and what unfinished work on them has left there.
 ///
+/// @param otherKubeconfigs of programs that kubegraft does not know; it never changes them
 /// @param marks see {@link Rotation#mark}, {@link #extending} and {@link #expired}
 /// @param rootCa the file that its controller manager gives to pods; empty without one
 /// @param checksKubelets whether its API server has read the CA at its start, to check kubelets by
 /// @param obstacles why a CA can't be rotated here
 /// @param requested by a certificate's path, the digest of the key that waits for the next one
 public record HostTrust(
-    List<Place> places,
+    List<Place> places, List<Place> otherKubeconfigs,
     Set<String> marks,
     String rootCa,
     boolean checksKubelets,
@@ -47,7 +48,8 @@ public record HostTrust(
 
   public HostTrust {
     places = List.copyOf(places);
-    marks = Set.copyOf(marks);
+    otherKubeconfigs = List.copyOf(otherKubeconfigs);
+marks = Set.copyOf(marks);
     obstacles = Map.copyOf(obstacles);
     requested = Map.copyOf(requested);
   }

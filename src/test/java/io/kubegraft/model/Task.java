@@ -2,6 +2,7 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
@@ -303,7 +304,7 @@ record Task(
                     Optional.of(
                         new Extension.Published(
                             new HostTrust.Place("", "", Map.of("ca", cluster.clusterInfoCaEnds)),
-                            List.of())),
+                            ApiPods.NONE)),
                     Map.of()),
             () -> {
               assertThat(cluster.machines(host -> host.manifests)).allMatch(cluster::serves);

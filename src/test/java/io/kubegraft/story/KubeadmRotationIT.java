@@ -50,7 +50,8 @@ class KubeadmRotationIT extends RotationStory {
         .contains("--without " + OFF)
         .doesNotContain("begin round 2");
 
-    rotateCa(lab, "--without", OFF);
+    useAnotherCa(lab, "--without", OFF);
+dropTheOldCa(lab, "--without", OFF);
 
     lab.on(OFF);
     assertThat(kubegraft.run("status", "-i", inventory()).oneLine())

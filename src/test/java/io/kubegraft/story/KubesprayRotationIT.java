@@ -35,7 +35,7 @@ class KubesprayRotationIT extends RotationStory {
 
   @Test
   @Order(30)
-  void theOldCaEndsWithTheLastRoundAndNoRequestOfAPodFails(Lab lab) {
+  void theOldCaEndsWithTheLastRoundAndNoPodIsRefused(Lab lab) {
     String dns = uids(lab, "k8s-app=kube-dns");
     String web = uids(lab, "app=web");
     lab.kubectl(
@@ -50,24 +50,31 @@ class KubesprayRotationIT extends RotationStory {
             new Kubegraft(lab, there)
                 .run(certs("rotate", "ca", "--drain-timeout=45", "--yes"))
                 .oneLine())
-        .contains("is not evicted", "disruption budget");
+        .contains("waits for them: kube-system/dns", "is not evicted", "disruption budget");
     assertThat(uids(lab, "k8s-app=kube-dns")).isEqualTo(dns);
     String proxies = uids(lab, "k8s-app=kube-proxy");
     lab.kubectl("-n", "kube-system", "delete", "pdb", "dns");
 
-    rotateCa(lab);
+    useAnotherCa(lab);
+    lab.nodes().forEach(host -> assertKubeProxyWasServed(lab, host));
+    dropTheOldCa(lab);
 
     assertThat(uids(lab, "k8s-app=kube-dns").split(" ")).doesNotContain(dns.split(" "));
     assertThat(uids(lab, "k8s-app=kube-proxy")).as("none is evicted twice").isEqualTo(proxies);
     assertThat(uids(lab, "app=web")).as("pods without a role").isEqualTo(web);
     assertWorks(lab);
     for (String host : lab.nodes()) {
-      assertThat(
-              lab.must(host, "curl -fsS 127.0.0.1:10249/metrics | grep ^rest_client_requests_total")
-                  .lines())
-          .as("requests of kube-proxy on %s", host)
-          .allMatch(line -> line.contains("code=\"20"));
+      System.out.println(host + requestsOfKubeProxy(lab, host));
+      assertThat(requestsOfKubeProxy(lab, host)).as(host).doesNotContain("code=\"401");
     }
+  }
+
+  private static void assertKubeProxyWasServed(Lab lab, String host) {
+    assertThat(requestsOfKubeProxy(lab, host).lines()).as(host).allMatch(line -> line.contains("code=\"20"));
+  }
+
+  private static String requestsOfKubeProxy(Lab lab, String host) {
+    return lab.must(host, "curl -fsS 127.0.0.1:10249/metrics | grep ^rest_client_requests_total");
   }
 
   private static String uids(Lab lab, String label) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /// Runs a {@link Story} if it is selected, hands it the lab, and keeps the logs of a failure. Where
 /// the machine can host no lab, stories are skipped with the reasons; with `KUBEGRAFT_LAB=required`
@@ -151,9 +153,7 @@ final class OnLab
   public void afterAll(ExtensionContext context) {
     held(context).there().ifPresent(lab -> lab.endStory(failed));
     long tests =
-        Stream.of(context.getRequiredTestClass().getDeclaredMethods())
-            .filter(method -> method.isAnnotationPresent(Test.class))
-            .count();
+        AnnotationSupport.findAnnotatedMethods(context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN).size();
     if (!failed && context.getExecutionException().isEmpty() && testsPassed == tests) {
       PASSED.add(name(context), digest);
     }

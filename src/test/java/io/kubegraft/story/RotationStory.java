@@ -31,6 +31,15 @@ abstract class RotationStory {
       ca=$(flag cafile) cert=$(flag certfile) key=$(flag keyfile)
       """;
 
+  /// A Secret as Kubespray makes it for Calico, by the CA that signs now.
+  private static final String TYPHA =
+      """
+      set -e
+      cd /root
+      openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=typha-server -keyout typha.key -out typha.crt -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key
+      kubectl -n kube-system create secret tls typha-server --cert typha.crt --key typha.key --dry-run=client -oyaml | kubectl apply -f -
+      """;
+
   @TempDir static Path here;
   @TempDir static Path there;
 
@@ -112,20 +121,19 @@ abstract class RotationStory {
     assertWorks(lab);
   }
 
-  /// @param more options of both runs
-  void rotateCa(Lab lab, String... more) {
+  /// Rounds 1 and 2.
+  void useAnotherCa(Lab lab, String... more) {
     Kubegraft kubegraft = new Kubegraft(lab, here);
     sh(
         lab,
-        "for part in certificate key; do sed -n \"s/.*client-$part-data: //p\" /etc/kubernetes/admin.conf | base64 -d; done >/root/before.pem; cp "
-            + PKI
-            + "ca.crt /root/before.crt");
+        """
+        set -e
+        for part in certificate key; do sed -n "s/.*client-$part-data: //p" /etc/kubernetes/admin.conf | base64 -d; done >/root/before.pem
+        cp /etc/kubernetes/pki/ca.crt /root/before.crt
+        """
+            + TYPHA);
 
-    run(
-        lab,
-        certs(
-            Stream.concat(Stream.of("rotate", "ca", "--yes"), Stream.of(more))
-                .toArray(String[]::new)));
+    run(lab, rotateCa(more, "--yes"));
 
     sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
     assertThat(answerTo(lab, "--cert /root/before.pem")).isEqualTo("200");
@@ -133,14 +141,28 @@ abstract class RotationStory {
         .contains("certs rotate ca --finish");
     assertThat(kubegraft.run(certs("renew", "--add-name=api.example.org", "--yes")).oneLine())
         .contains("must be finished first");
-    run(
+  }
+
+  /// Round 3.
+  void dropTheOldCa(Lab lab, String... more) {
+    String[] finish = rotateCa(more, "--finish", "--yes");
+    assertThat(new Kubegraft(lab, here).run(finish).oneLine())
+        .contains("can't be dropped", "kube-system/typha-server");
+    sh(lab, TYPHA);
+    sh(
         lab,
-        certs(
-            Stream.concat(Stream.of("rotate", "ca", "--finish", "--yes"), Stream.of(more))
-                .toArray(String[]::new)));
+        "systemd-run --unit intruder curl -fskN --cert /root/before.pem -o /root/seen 'https://127.0.0.1:6443/api/v1/secrets?watch=1&timeoutSeconds=3600'");
+
+    run(lab, finish);
 
     assertThat(answerTo(lab, "--cert /root/before.pem")).isEqualTo("401");
+    sh(lab, "grep -q typha-server /root/seen && ! systemctl is-active intruder");
     sh(lab, "! kubectl get cm -A -oyaml | grep -F -e \"$(sed -n 3p /root/before.crt)\"");
+  }
+
+  private String[] rotateCa(String[] more, String... options) {
+    return certs(
+        Stream.of(new String[] {"rotate", "ca"}, options, more).flatMap(Stream::of).toArray(String[]::new));
   }
 
   @Test
@@ -157,14 +179,12 @@ abstract class RotationStory {
 
     kubegraft.watched(certs("rotate", "front-proxy-ca", "--yes")).ended().mustBeOk();
     assertThat(answerTo(lab, asAnybody)).isEqualTo("200");
-    kubegraft.watched(certs("rotate", "front-proxy-ca", "--finish", "--yes")).ended().mustBeOk();
+    run(lab, certs("rotate", "front-proxy-ca", "--finish", "--yes"));
 
     assertThat(answerTo(lab, asAnybody)).isEqualTo("401");
     sh(lab, "! kubectl get cm -A -oyaml | grep -F -f /root/proxy.line");
   }
 
-  /// Its restarts of the API servers also make the pods connect anew, by the CA that they have
-  /// read.
   @Test
   @Order(40)
   void theOldCaOfEtcdEndsWithTheLastRound(Lab lab) {

@@ -170,7 +170,7 @@ final class CaTurn {
       boolean ours =
           rotation.what() == Rotated.FRONT_PROXY_CA
               ? server.use() == CertificateUse.APISERVER
-              : server.use().isOfAServer()
+              : server.use().isCheckedByOthers()
                   && server.issuer().filter(change.both()::contains).isPresent();
       if (ours && server.shown().isEmpty()) {
         return Optional.of("no server answers with " + server.path());

@@ -1,11 +1,11 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.observe.api.ApiPods;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.RefusedEviction;
 import io.kubegraft.observe.api.Rotations;
@@ -63,23 +63,22 @@ final class PodEvictions implements Work {
     }
     Optional<Instant> before = Optional.of(before());
     ApiPods old = api.pods().asking(before);
-    evict(old.ready(), old.unready(), progress);
+    evict(old.evictable(), old.left(), progress);
     // A kubelet that has just restarted calls its pods not ready for a moment.
-    Set<String> unready = old.unready().stream().map(PodInfo::id).collect(Collectors.toSet());
-    ApiPods left =
-        unready.isEmpty() ? new ApiPods(List.of(), List.of()) : api.pods().asking(before);
+    Set<String> passed = old.left().stream().map(PodInfo::id).collect(Collectors.toSet());
+    ApiPods rest = passed.isEmpty() ? ApiPods.NONE : api.pods().asking(before);
     evict(
-        left.ready().stream().filter(pod -> unready.contains(pod.id())).toList(),
-        left.unready(),
+        rest.evictable().stream().filter(pod -> passed.contains(pod.id())).toList(),
+        rest.left(),
         progress);
     return "pods evicted: "
         + evicted.size()
-        + (left.unready().isEmpty()
+        + (rest.left().isEmpty()
             ? ""
             : "."
                 + Step.NOTE
-                + "these are not ready, and were left. Delete those that run: "
-                + Many.names(left.unready().stream().map(PodInfo::fullName).toList()));
+                + "restart these pods yourself: "
+                + String.join(", ", PodInfo.workloads(rest.left())));
   }
 
   private void awaitRootCa(Progress progress) {
@@ -142,7 +141,7 @@ final class PodEvictions implements Work {
               () -> advance(left).filter(_ -> evicted.size() - left.size() == before),
               Code.DRAIN,
               Next.kubectl("get pods,poddisruptionbudgets -A")
-                  .as("a pod that you delete yourself counts as restarted")
+                  .as("a pod that its operator or a drain replaces counts as restarted")
                   .thenApply());
     }
   }

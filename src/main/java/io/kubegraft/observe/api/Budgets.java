@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The cluster's PodDisruptionBudgets, held against pods that go by.
 final class Budgets {
@@ -51,11 +52,19 @@ final class Budgets {
 
   /// Names of those that cover a pod.
   List<String> covering(Pod pod) {
+    return of(pod).map(Budget::fullName).toList();
+  }
+
+  /// Of these, those that allow no eviction now.
+  List<String> holding(Pod pod) {
+    return of(pod).filter(budget -> budget.allowed() == 0).map(Budget::fullName).toList();
+  }
+
+  private Stream<Budget> of(Pod pod) {
     Map<String, String> labels = FromApi.orEmpty(pod.getMetadata().getLabels());
     return byNamespace.getOrDefault(pod.getMetadata().getNamespace(), List.of()).stream()
         .filter(rule -> rule.selector().stream().anyMatch(selector -> matches(selector, labels)))
-        .map(rule -> rule.budget().fullName())
-        .toList();
+        .map(Rule::budget);
   }
 
   /// @param pods `namespace/name` by the name of the budget that covers them

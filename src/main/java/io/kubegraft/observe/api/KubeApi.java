@@ -252,6 +252,10 @@ public final class KubeApi implements AutoCloseable {
     return new AccountTokens(client, writes, patches);
   }
 
+  public TlsSecrets tlsSecrets() {
+    return new TlsSecrets(client);
+  }
+
   public StoredObjects storedObjects() {
     return new StoredObjects(client, writes, patches);
   }

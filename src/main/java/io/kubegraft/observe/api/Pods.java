@@ -2,6 +2,7 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.problem.Next;
@@ -68,7 +69,7 @@ public final class Pods {
   ///
   /// @param before only those that were made until then
   public ApiPods asking(Optional<Instant> before) {
-    return ApiPods.read(client, before);
+    return ApiPodsReader.read(client, Budgets.read(client, policy()), before);
   }
 
   /// Also if another one has its name now.

@@ -206,7 +206,7 @@ public final class CertificateProbe {
 
   private HostTrust trust() {
     return new HostTrust(
-        lines("trusts", 3).map(line -> place(Reported.line(line.get(1)), line.get(2))).toList(),
+        places("trusts"), places("other-kubeconfig"),
         lines("mark", 2).map(List::getLast).collect(Collectors.toSet()),
         lines("root-ca", 2).map(line -> Reported.line(line.get(1))).findFirst().orElse(""),
         facts.containsKey("checks-kubelets"),
@@ -226,6 +226,10 @@ public final class CertificateProbe {
                     line -> Reported.line(line.get(1)),
                     line -> Digests.sha256(Base64.getMimeDecoder().decode(line.get(2))),
                     (first, _) -> first)));
+  }
+
+  private List<HostTrust.Place> places(String fact) {
+    return lines(fact, 3).map(line -> place(Reported.line(line.get(1)), line.get(2))).toList();
   }
 
   /// @param encoded a PEM text in base64

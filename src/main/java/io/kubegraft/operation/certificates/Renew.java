@@ -37,7 +37,7 @@ public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
             .map(_ ->
                 new Extension.Published(
                     CertificateProbe.place("", api.configMaps().clusterInfoCas().orElse("")),
-                    api.pods().asking(api.rotations().podsBefore(Rotations.EXTENSION)).ready())),
+                    api.pods().asking(api.rotations().podsBefore(Rotations.EXTENSION)))),
         answers(wanted, certificates));
   }
 

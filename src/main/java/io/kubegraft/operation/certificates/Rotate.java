@@ -1,7 +1,11 @@
 package io.kubegraft.operation.certificates;
 
+import io.kubegraft.cluster.ApiPods;
+import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.NameOrder;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
@@ -58,10 +62,24 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
         Renew.leaders(api),
         rotations,
         keys,
-        what.concernsWorkers() ? api.pods().asking(podsBefore(api, turns)).ready() : List.of(),
-        what == Rotated.SERVICE_ACCOUNT_KEY
-            ? api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList()
-            : List.of());
+        what.concernsWorkers() ? api.pods().asking(podsBefore(api, turns)) : ApiPods.NONE,
+        switch (what) {
+          case CA, ETCD_CA, FRONT_PROXY_CA -> signedByTheDropped(api, certificates, rotation);
+          case SERVICE_ACCOUNT_KEY -> api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList();
+          case ENCRYPTION_KEY -> List.of();
+        });
+  }
+
+  private static List<String> signedByTheDropped(KubeApi api, CertificateSurvey found, Rotation rotation) {
+    List<HostCertificates> core = found.hosts().values().stream().filter(HostCertificates::isCore).toList();
+    String dropped = CaChange.among(rotation, core).dropped();
+    return core.stream()
+        .flatMap(has -> has.of(CertificateUse.CA))
+        .flatMap(file -> CertificateProbe.chain(file.encoded()).stream())
+        .filter(ca -> CertificateProbe.digest(ca).equals(dropped))
+        .findFirst()
+        .map(ca -> api.tlsSecrets().with(text -> CertificateProbe.chain(text).stream().anyMatch(one -> CertificateProbe.isSignedBy(one, ca))))
+        .orElse(List.of());
   }
 
   /// When the service account key turns round, all pods are old again.

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
@@ -9,6 +10,7 @@ import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Longer;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
@@ -30,7 +32,7 @@ public final class Extension {
 
   /// @param clusterInfo the CAs of that ConfigMap
   /// @param pods that ask the API, and have not been restarted for it
-  public record Published(HostTrust.Place clusterInfo, List<PodInfo> pods) {}
+  public record Published(HostTrust.Place clusterInfo, ApiPods pods) {}
 
   private final CertificateSurvey survey;
   private final DueCertificates due;
@@ -223,11 +225,11 @@ public final class Extension {
               "for nodes that join",
               List.of(pods));
       PodRestarts.refusal(List.of(pods), published.pods(), eviction).ifPresent(due::refuse);
+PodRestarts.notes(published.pods(), "after this run").forEach(due::note);
     }
     if (!steps.all().isEmpty()) {
-      due.note(
-          new Note(
-              "kubeconfigs elsewhere, and other clients of the API and of etcd, work until the end of the CA's certificate that they have. Give them the new one before that"));
+      List<String> others = survey.otherKubeconfigs(place -> cas.entrySet().stream().anyMatch(it -> isShorter(place, it.getKey(), it.getValue())));
+due.note(new Note("kubeconfigs elsewhere, and other clients of the API and of etcd, work until the end of the CA's certificate that they have. Give them the new one before that" + (others.isEmpty() ? "" : ", also these: " + Many.names(others))));
     }
     return Stream.concat(last.stream(), workers.stream()).toList();
   }

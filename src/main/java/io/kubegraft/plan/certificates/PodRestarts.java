@@ -1,13 +1,18 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Next;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,26 +25,47 @@ final class PodRestarts {
       StepList.Section section,
       String coordinator,
       TrustAction.RestartPods action,
-      List<PodInfo> pods,
+      ApiPods pods,
       List<Step> after) {
     return section.add(
         coordinator,
         action,
-        pods.isEmpty()
+        pods.evictable().isEmpty()
             ? Disruption.none()
-            : new Disruption.Evicts(PodInfo.workloads(pods), "their nodes"),
+            : new Disruption.Evicts(PodInfo.workloads(pods.evictable()), "their nodes"),
         action.rootCa().isEmpty()
             ? "some programs read their token only once"
             : "most programs read the CA only once",
         after);
   }
 
+  /// @param when the operator must have restarted what is left
+  static List<Note> notes(ApiPods pods, String when) {
+    List<Note> notes = new ArrayList<>();
+    if (!pods.closedBudgets().isEmpty()) {
+      notes.add(
+          new Note(
+              "these PodDisruptionBudgets allow no eviction now, and the run waits for them: "
+                  + Many.names(pods.closedBudgets()),
+              List.of(),
+              Next.kubectl("get poddisruptionbudgets -A")));
+    }
+    if (!pods.left().isEmpty()) {
+      notes.add(
+          new Note(
+              "these pods ask the API and are not evicted: they or their StatefulSet are not ready, or a Job or an operator has made them. Restart them %s, by their operator or a drain of their node:"
+                  .formatted(when),
+              PodInfo.workloads(pods.left())));
+    }
+    return notes;
+  }
+
   /// Before the first step, not in the middle of a rotation.
-  static Optional<Refusal> refusal(List<Step> steps, List<PodInfo> pods, Eviction eviction) {
+  static Optional<Refusal> refusal(List<Step> steps, ApiPods pods, Eviction eviction) {
     return steps.stream()
         .filter(step -> step.action() instanceof TrustAction.RestartPods)
         .findFirst()
-        .flatMap(step -> Evictions.heldBack(step.host(), pods, eviction))
+        .flatMap(step -> Evictions.heldBack(step.host(), pods.evictable(), eviction))
         .map(held ->
             new Refusal(
                 held.code(),

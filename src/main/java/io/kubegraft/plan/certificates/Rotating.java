@@ -4,6 +4,7 @@ import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
 import io.kubegraft.problem.Next;
@@ -28,6 +29,11 @@ interface Rotating {
 
   /// Shows more of those.
   Next look();
+
+  /// Why round 3 must not begin, although all hosts are ready for it.
+  default Optional<Refusal> holdsTheEnd() {
+    return Optional.empty();
+  }
 
   /// From `TRUST` to the last one in which hosts change.
   List<Stage> stages();

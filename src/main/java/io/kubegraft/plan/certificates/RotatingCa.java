@@ -14,8 +14,10 @@ import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,27 +32,22 @@ final class RotatingCa implements Rotating {
   private final Rotation rotation;
   private final List<String> core;
   private final String coordinator;
-  private final CaChange change;
+  private final List<String> secrets;
+private final CaChange change;
 
   /// @param core by the inventory: what a worker says of itself gets it no key
-  RotatingCa(CertificateSurvey survey, Rotation rotation, List<String> core, String coordinator) {
+  /// @param secrets with a certificate of the CA that goes
+  RotatingCa(CertificateSurvey survey, Rotation rotation, List<String> core, String coordinator, List<String> secrets) {
     this.survey = survey;
     this.rotation = rotation;
     this.core = core;
     this.coordinator = coordinator;
-    String inUse =
-        survey.of(coordinator).all().stream()
-            .filter(
-                it -> it.use() != CertificateUse.CA && Rotated.caOf(it.use()) == rotation.what())
-            .flatMap(it -> it.issuer().stream())
-            .findFirst()
-            .orElse("");
-    // Until it is made, the new one is a CA that nobody has.
-    this.change =
-        core.stream()
-            .flatMap(host -> CaChange.of(rotation, survey.of(host)).stream())
-            .findFirst()
-            .orElse(rotation.back() ? new CaChange(inUse, "new") : new CaChange("new", inUse));
+    this.secrets = secrets;
+    this.change = CaChange.among(rotation, core.stream().map(survey::of).toList());
+  }
+
+  private boolean isFrontProxys() {
+    return rotation.what() == Rotated.FRONT_PROXY_CA;
   }
 
   private boolean isEtcds() {
@@ -138,18 +135,18 @@ final class RotatingCa implements Rotating {
                   List.of(),
                   readers,
                   change.distrusting(has).isPresent()));
-      case USE -> Optional.of(signing(host, false, "certificates of clients by "));
+      case USE -> Optional.of(signing(host, false, isFrontProxys() ? "sign with " : "certificates of clients by "));
       case SERVE ->
           Optional.of(signing(host, true, "certificates of servers by "))
               .filter(task -> core.contains(host) && !task.items().isEmpty());
-      case DROP ->
+      // A request is authenticated once: a watch of an old certificate lasts as long as its server.
+case DROP ->
           Optional.of(
               new Task(
                   "trust only " + rotation.keptInWords(),
                   places,
                   List.of(),
-                  readers,
-                  has.trust().with(List.of(change.dropped())).findAny().isPresent()));
+                  new CaReaders(readers.programs(), readers.etcd(), readers.apiServer() || has.isControlPlane()), has.trust().with(List.of(change.dropped())).findAny().isPresent()));
       default -> Optional.empty();
     };
   }
@@ -161,7 +158,7 @@ final class RotatingCa implements Rotating {
         holders().stream().min(Comparator.comparing(it -> !it.host().equals(host))).orElseThrow();
     Optional<Signer> signer = Optional.of(new Signer(holder.host(), holder.key()));
     List<HostCertificate> old =
-        change.toReplace(has).stream().filter(it -> last || !it.use().isOfAServer()).toList();
+        change.toReplace(has).stream().filter(it -> last || !it.use().isCheckedByOthers()).toList();
     List<Item> items =
         old.stream()
             .map(it ->
@@ -183,7 +180,7 @@ final class RotatingCa implements Rotating {
         ? List.of()
         : survey.of(coordinator).signing(change.both()).stream()
             .<TrustAction>map(
-                ca -> new TrustAction.Publish(ca.path(), rotation.what() == Rotated.FRONT_PROXY_CA))
+                ca -> new TrustAction.Publish(ca.path(), isFrontProxys()))
             .toList();
   }
 
@@ -193,7 +190,38 @@ final class RotatingCa implements Rotating {
   }
 
   @Override
+  public Optional<Refusal> holdsTheEnd() {
+    // Such as Calico's Typha, which would fail at its next start. No tenant may hold a rotation up.
+    return Optional.of(secrets.stream().filter(name -> name.startsWith("kube-system/")).toList())
+        .filter(own -> !own.isEmpty())
+        .map(own ->
+            new Refusal(
+                Code.ROTATION,
+                "%s can't be dropped: it has signed the certificates in these Secrets:%s"
+                    .formatted(rotation.droppedInWords(), Many.lines(own)),
+                Next.words(signAnew() + ", or delete those that nothing uses").thenApply()));
+  }
+
+  private String signAnew() {
+    Pair holder = holders().getFirst();
+    return "sign new certificates with %s and %s on %s, put them in, and restart their pods"
+        .formatted(holder.path(), holder.key(), holder.host());
+  }
+
+  @Override
   public List<Note> beforeTheEnd() {
+    List<Note> notes = new ArrayList<>(ofClients());
+    if (!secrets.isEmpty()) {
+      notes.add(
+          new Note(
+              "%s has signed the certificates in these Secrets. Between round 2 and --finish, %s:"
+                  .formatted(rotation.droppedInWords(), signAnew()),
+              secrets));
+    }
+    return notes;
+  }
+
+  private List<Note> ofClients() {
     if (isEtcds()) {
       List<String> workers =
           survey.hosts().keySet().stream()
@@ -208,12 +236,12 @@ final class RotatingCa implements Rotating {
                       : ". Those that Kubespray has put on workers, in case the pod network asks etcd, stay as they are: "
                           + Many.names(workers))));
     }
-    if (rotation.what() == Rotated.FRONT_PROXY_CA) {
+    if (isFrontProxys()) {
       return List.of(
           new Note(
-              "aggregated servers, such as metrics-server, read this CA from a ConfigMap. Before --finish, restart those that read it only at their start",
+              "aggregated servers, such as metrics-server, read this CA from a ConfigMap. Restart those that read it only at their start: between round 2 and --finish, and once more afterwards",
               List.of(),
-              Next.kubectl("get apiservices").as("after round 2: all must be available")));
+              Next.kubectl("get apiservices").as("after --finish: all must be available")));
     }
     List<Note> notes = new ArrayList<>();
     notes.add(
@@ -224,10 +252,10 @@ final class RotatingCa implements Rotating {
             Next.on(coordinator, "cat /etc/kubernetes/admin.conf").as("after round 2")));
     notes.add(
         new Note(
-            "until --finish, whoever has an old administrator's certificate can have the new CA sign one through the API. If a control plane's files have leaked, rotate all that lies there, too: front-proxy-ca, service-account-key, etcd-ca and encryption-key",
+            "until --finish, whoever has an old certificate of an administrator or a kubelet can have the new CA sign one through the API. An administrator can also make tokens: after such a leak, delete the bootstrap tokens and rotate service-account-key. If a control plane's files have leaked, also front-proxy-ca, etcd-ca and encryption-key",
             List.of(),
             Next.kubectl("get csr").as("shows those of the last hour")));
-    List<String> copies = new ArrayList<>();
+    List<String> copies = new ArrayList<>(survey.otherKubeconfigs(place -> place.has(change.dropped()) && !place.has(change.kept())));
     survey
         .hosts()
         .forEach((host, has) -> {
@@ -240,7 +268,7 @@ final class RotatingCa implements Rotating {
         });
     if (!copies.isEmpty()) {
       notes.add(
-          new Note("these have admin.conf as it was, and are not changed: " + Many.names(copies)));
+          new Note("these are not changed, and need a new kubeconfig before --finish:", copies));
     }
     return notes;
   }

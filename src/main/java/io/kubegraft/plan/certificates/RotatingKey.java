@@ -149,7 +149,7 @@ record RotatingKey(
     if (encrypts()) {
       return List.of(
           new Note(
-              "older snapshots of etcd need the key that goes. --finish leaves a copy of the file with both keys beside it, with the time in its name: keep that with them, and take a new snapshot"),
+              "older snapshots of etcd need the key that goes. --finish leaves a copy of the file with both keys beside it, with the time in its name: keep that with them. A new snapshot has old values, too, until etcd is compacted and defragmented"),
           new Note(
               "Kubespray takes the key from the control planes of its run, unless kube_encrypt_token is given by -e. After --finish, put the new key there and in credentials/kube_encrypt_token.creds: with the old one no Secret could be read",
               List.of(),

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.certificates;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
@@ -10,7 +11,9 @@ import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.cluster.SharedKey;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.role.HostIdentities;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -44,15 +47,15 @@ public final class Rounds {
   /// @param leaders host names of those whose controller manager or scheduler has the lease
   /// @param keys by control plane, if a key is rotated
   /// @param pods that ask the API, and have not been restarted for this rotation
-  /// @param tokenSecrets names of the Secrets that have a token
+  /// @param secrets names of those with a token, or with a certificate of the CA that goes
   public record Found(
       ClusterState state,
       CertificateSurvey certificates,
       Set<String> leaders,
       List<Rotation> rotations,
       SortedMap<String, SharedKey> keys,
-      List<PodInfo> pods,
-      List<String> tokenSecrets) {
+      ApiPods pods,
+      List<String> secrets) {
 
     /// A worker may answer, and still be unable to take part.
     private Found without(List<String> workers) {
@@ -71,7 +74,7 @@ public final class Rounds {
           rotations,
           keys,
           pods,
-          tokenSecrets);
+          secrets);
     }
 
     Optional<Rotation> rotation(Rotated what) {
@@ -125,9 +128,8 @@ public final class Rounds {
             ? new RotatingCa(
                 survey,
                 rotation,
-                survey.hosts().keySet().stream().filter(admission::isCore).toList(),
-                coordinator)
-            : new RotatingKey(survey, rotation, found.keys(), found.tokenSecrets());
+                survey.hosts().keySet().stream().filter(admission::isCore).toList(), coordinator, found.secrets())
+            : new RotatingKey(survey, rotation, found.keys(), found.secrets());
     List<String> unread =
         survey.unread().keySet().stream()
             .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
@@ -300,7 +302,7 @@ public final class Rounds {
             stage == after
                 ? any
                     || !stage.isBefore(rotation.reached())
-                    || (!found.pods().isEmpty() && rotation.canTurn())
+                    || (!found.pods().evictable().isEmpty() && rotation.canTurn())
                 : stage == Stage.USE && after == Stage.TRUST && isLate(workers))
         .ifPresent(_ -> pods(stage));
   }
@@ -354,7 +356,7 @@ public final class Rounds {
                 core
                     ? Optional.empty()
                     : Optional.of(
-                        new TrustAction.Worker(spec.host(host).orElseThrow().nodeName(), apiNames)),
+                        worker(spec.host(host).orElseThrow())),
                 task.files(),
                 task.items(),
                 task.readers(),
@@ -362,6 +364,12 @@ public final class Rounds {
             task.readers().disruption(host),
             "round " + stage.round() + " of 3",
             last);
+  }
+
+  /// The API's certificate may name it, too: it was a control plane, or has a load balancer.
+  private TrustAction.Worker worker(HostSpec host) {
+    List<String> own = HostIdentities.inCertificates(host);
+    return new TrustAction.Worker(host.nodeName(), apiNames.stream().filter(name -> !own.contains(name)).toList());
   }
 
   /// @param part of the round: servers, workers, the rest
@@ -440,7 +448,7 @@ public final class Rounds {
   }
 
   private Plan done() {
-    Optional<Refusal> held = PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction());
+    Optional<Refusal> held = PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction()).or(() -> rotating.holdsTheEnd().filter(_ -> wanted.finish() && rotation.canTurn()));
     if (held.isPresent()) {
       return Plan.refused(held.get());
     }
@@ -463,6 +471,7 @@ public final class Rounds {
         });
     if (rotation.canTurn()) {
       notes.addAll(rotating.beforeTheEnd());
+if (rotating.podsAfter().isPresent()) { notes.addAll(PodRestarts.notes(found.pods(), "between round 2 and --finish")); }
     }
     if (rotation.canTurn() && !wanted.finish()) {
       notes.add(

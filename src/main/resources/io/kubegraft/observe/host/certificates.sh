@@ -181,11 +181,21 @@ of_node() {
   [ -n "$only" ] || fact kubelet "$("$(kubelet_program)" --version 2>/dev/null | sed 's/.* //')"
 }
 
+# Those that no known program reads, such as Konnectivity's.
+other_kubeconfigs() {
+  for file in /etc/kubernetes/*.conf /etc/kubernetes/*.kubeconfig; do
+    [ -f "$file" ] || continue
+    case $seen in *"<trusts $(readlink -f "$file")>"*) continue ;; esac
+    for field in $(embedded certificate-authority-data "$file"); do fact other-kubeconfig "$file" "$field"; done
+  done
+}
+
 fact hostname "$(uname -n)"
 ! command -v openssl >/dev/null || fact openssl
 [ ! -r /etc/kubernetes/manifests/kube-apiserver.yaml ] || of_control_plane
 if [ -r /etc/etcd.env ] || etcd_is_pod; then of_etcd; fi
 [ ! -r /etc/kubernetes/kubelet.conf ] || of_node
+[ -n "$only" ] || other_kubeconfigs
 # Kubespray gives these to the workers of a pod network that asks etcd.
 file=/etc/ssl/etcd/ssl/node-$(uname -n)
 if [ -e "$file.pem" ] && [ -r /etc/kubernetes/kubelet.conf ]; then

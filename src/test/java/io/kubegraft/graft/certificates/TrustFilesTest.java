@@ -160,6 +160,18 @@ class TrustFilesTest {
   }
 
   @Test
+  void theKubeconfigOfAnotherProgramIsSeenAndNotChanged() {
+    String other = "/etc/kubernetes/konnectivity-server.conf";
+    String before = host.text(KUBECONFIG);
+    host.file(other, before);
+
+    turn(Stage.TRUST);
+
+    assertThat(host.text(other)).isEqualTo(before);
+    assertThat(CertificateProbe.read(host).trust().otherKubeconfigs()).singleElement().matches(it -> it.path().equals(other) && it.ends().size() == 1);
+  }
+
+  @Test
   void noHostDropsTheCaOfItsOwnCertificate() {
     turn(Stage.TRUST);
 

@@ -2,6 +2,7 @@ package io.kubegraft.plan.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
@@ -57,7 +58,9 @@ public final class Keyring {
     public boolean unproven;
     public final Set<String> marks = new TreeSet<>();
 
-    boolean isCore() {
+    List<HostTrust.Place> otherKubeconfigs = List.of();
+
+boolean isCore() {
       return plane || member;
     }
   }
@@ -66,7 +69,8 @@ public final class Keyring {
   public final Map<String, OnHost> hosts = new TreeMap<>();
   public final Set<String> off = new TreeSet<>();
   public final List<Rotation> rotations = new ArrayList<>();
-  public List<PodInfo> pods = List.of();
+  ApiPods pods = ApiPods.NONE;
+List<String> secrets = List.of();
 
   /// What pods have read, of the CA; and what has signed or written tokens and stored values.
   public List<String> podsTrust = List.of(OLD);
@@ -143,8 +147,7 @@ public final class Keyring {
         Set.of(),
         List.copyOf(rotations),
         keys,
-        pods,
-        List.of());
+        pods, secrets);
   }
 
   private Set<Stage> shown(OnHost host) {
@@ -178,7 +181,7 @@ public final class Keyring {
         .flatMap(List::stream)
         .forEach(use -> {
           boolean rotated = ours && Rotated.caOf(use) == what;
-          String issuer = !rotated ? "other" : use.isOfAServer() ? host.server : host.client;
+          String issuer = !rotated ? "other" : use.isCheckedByOthers() ? host.server : host.client;
           all.add(
               one(
                   use,
@@ -205,7 +208,7 @@ public final class Keyring {
         "v1.35.4",
         true,
         1_000_000,
-        new HostTrust(places, host.marks, CA, false, Map.of(), Map.of()));
+        new HostTrust(places, host.otherKubeconfigs, host.marks, CA, false, Map.of(), Map.of()));
   }
 
   private static HostCertificate one(
@@ -221,9 +224,7 @@ public final class Keyring {
         path,
         path + ".key",
         "",
-        name,
-        List.of(),
-        "1f",
+        name, use == CertificateUse.APISERVER ? List.of("10.200.70.14", "kubernetes") : List.of(), "1f",
         0,
         ends,
         name,
@@ -247,7 +248,7 @@ public final class Keyring {
         if (what.isCa()
             && (what == Rotated.CA || host.plane)
             && (checking.isCore() || host.isCore())) {
-          shown.add(host.client);
+          shown.add(what == Rotated.FRONT_PROXY_CA ? host.server : host.client);
         }
         if (what == Rotated.CA ? host.plane : what == Rotated.ETCD_CA && host.member) {
           shown.add(host.server);
@@ -361,8 +362,8 @@ public final class Keyring {
       assertThat(on(item.signer().orElseThrow().host()).signs)
           .as("its signer has the key")
           .isEqualTo(kept());
-      host.server = item.use().isOfAServer() ? kept() : host.server;
-      host.client = item.use().isOfAServer() ? host.client : kept();
+      host.server = item.use().isCheckedByOthers() ? kept() : host.server;
+      host.client = item.use().isCheckedByOthers() ? host.client : kept();
       host.unproven = true;
     }
   }

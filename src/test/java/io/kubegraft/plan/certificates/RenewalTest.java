@@ -13,6 +13,7 @@ import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Answer;
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.HostCertificate;
@@ -338,7 +339,7 @@ class RenewalTest {
             Set.of(),
             Optional.of(
                 new Extension.Published(
-                    new HostTrust.Place("", "", Map.of("ca", clusterInfoEnds)), List.of())),
+                    new HostTrust.Place("", "", Map.of("ca", clusterInfoEnds)), ApiPods.NONE)),
             Map.of()),
         new RenewalRequest(
             Optional.empty(),

@@ -2,8 +2,10 @@ package io.kubegraft.plan.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Resources;
 import io.kubegraft.cluster.Rotated;
@@ -13,7 +15,9 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Specs;
+import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Operator;
@@ -251,26 +255,88 @@ class RoundsTest {
     assertThat(refusal(plan())).contains("has its key");
   }
 
+  /// @param kind of its owner; empty for none
+  private static PodInfo pod(String kind) {
+    return new PodInfo("a", "one", "1", WORKER,
+        Optional.of(new PodInfo.Owner(kind, "db")).filter(_ -> !kind.isEmpty()),
+        false, false, List.of(), List.of(), new Resources(0, 0, 1), Set.of(), Map.of(), Set.of());
+  }
+
+  private static String notes(Plan plan) {
+    return plan.notes().stream().map(Note::text).collect(Collectors.joining("\n"));
+  }
+
   @Test
   void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
-    keyring.pods =
-        List.of(
-            new PodInfo(
-                "a",
-                "bare",
-                "1",
-                WORKER,
-                Optional.empty(),
-                false,
-                false,
-                List.of(),
-                List.of(),
-                new Resources(0, 0, 1),
-                Set.of(),
-                Map.of(),
-                Set.of()));
+    keyring.pods = ApiPods.of(List.of(new ApiPods.Seen(pod(""), true, true, List.of())));
 
-    assertThat(refusal(plan())).contains("a/bare", "--force");
+    assertThat(refusal(plan())).contains("a/one", "--force");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ReplicaSet, false, true",
+    "DaemonSet, false, true",
+    "StatefulSet, true, true",
+    "StatefulSet, false, false",
+    "Job, true, false",
+    "InstanceManager, true, false"
+  })
+  void aPodIsEvictedOnlyIfItsWorkloadIsKnownToBearThatAndIsNamedOtherwise(String kind, boolean siblingIsReady, boolean evicted) {
+    keyring.pods = ApiPods.of(List.of(
+        new ApiPods.Seen(pod(kind), true, true, List.of("a/budget")),
+        new ApiPods.Seen(pod(kind), false, siblingIsReady, List.of())));
+
+    assertThat(run().steps()).filteredOn(step -> step.disrupts() instanceof Disruption.Evicts).hasSize(evicted ? 1 : 0);
+    assertThat(notes(plan("finish"))).contains(evicted ? "a/budget" : "a/db").doesNotContain(evicted ? "a/db" : "a/budget");
+  }
+
+  @Test
+  void noCaIsDroppedWhileASecretOfKubeSystemHasItsCertificate() {
+    keyring.secrets = List.of("kube-system/typha-server", "shop/webhook");
+    assertThat(notes(run())).contains(keyring.secrets);
+
+    assertThat(refusal(plan("finish"))).contains("kube-system/typha-server");
+
+    keyring.secrets = List.of("shop/webhook");
+    assertThat(notes(run("finish"))).contains("shop/webhook");
+  }
+
+  @Test
+  void kubeconfigsOfOtherProgramsAreNamedUntilTheyHaveTheNewCa() {
+    keyring.on(TWO).otherKubeconfigs = List.of(
+        new HostTrust.Place("/old.conf", "", Map.of("old", 1L)),
+        new HostTrust.Place("/both.conf", "", Map.of("old", 1L, "new", 1L)),
+        new HostTrust.Place("/foreign.conf", "", Map.of("other", 1L)));
+
+    assertThat(notes(plan())).contains("/old.conf on " + TWO).doesNotContain("/both.conf", "/foreign.conf");
+  }
+
+  private static Stream<TrustAction.Turn> turnsOn(String host, Plan plan) {
+    return plan.steps().stream().filter(step -> step.host().equals(host)).map(Step::action)
+        .filter(TrustAction.Turn.class::isInstance).map(TrustAction.Turn.class::cast);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noRequestThatIsOpenOutlivesTheDrop(Rotated what) {
+    keyring = of(what, "key");
+    run();
+
+    assertThat(turnsOn(TWO, plan("finish"))).anyMatch(turn -> turn.stage() == Stage.DROP && turn.readers().apiServer());
+  }
+
+  @Test
+  void aggregatedServersSeeTheOldCertificateUntilTheOperatorHasRestartedThem() {
+    keyring = of(Rotated.FRONT_PROXY_CA, "key");
+
+    assertThat(turnsOn(TWO, run()).flatMap(turn -> turn.items().stream())).isEmpty();
+    assertThat(turnsOn(TWO, run("finish")).flatMap(turn -> turn.items().stream())).hasSize(1);
+  }
+
+  @Test
+  void aWorkerKeepsItsOwnAddressAlthoughTheApiHasItToo() {
+    assertThat(turnsOn(WORKER, plan()).flatMap(turn -> turn.worker().orElseThrow().apiNames().stream())).containsOnly("kubernetes");
   }
 
   @ParameterizedTest

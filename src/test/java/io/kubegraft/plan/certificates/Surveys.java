@@ -188,8 +188,7 @@ public final class Surveys {
                     List.of(
                         new HostTrust.Place(
                             "/pki/ca", "", Map.of(host.of(CA).publicKey, host.of(CA).ends))),
-                    host.marks,
-                    "/pki/ca",
+                    List.of(), host.marks, "/pki/ca",
                     false,
                     Map.of(),
                     Map.of())));

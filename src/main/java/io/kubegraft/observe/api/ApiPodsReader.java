@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.PodInfo;
 import java.time.Instant;
 import java.util.HashSet;
@@ -16,42 +17,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The pods that ask the API: they have a token, and their service account has a role. Most such
-/// programs read the CA only once, and some their token, too.
-///
-/// @param ready of those; any other has no service to keep up, and its next start reads both anew
-public record ApiPods(List<PodInfo> ready, List<PodInfo> unready) {
-
+/// Finds the pods that ask the API: they have a token, and their service account has a role.
+final class ApiPodsReader {
   private static final String ACCOUNT = "system:serviceaccount:";
   private static final String ACCOUNTS = "system:serviceaccounts";
 
-  private record Found(PodInfo pod, boolean ready) {}
+  private ApiPodsReader() {}
 
   /// @param before only those that were made until then
-  static ApiPods read(KubernetesClient client, Optional<Instant> before) {
+  static ApiPods read(KubernetesClient client, Budgets budgets, Optional<Instant> before) {
     Set<String> bound = new HashSet<>();
     Pages.of(client.rbac().roleBindings().inAnyNamespace(), it -> subjects(it, it.getSubjects()))
         .forEach(bound::addAll);
     Pages.of(client.rbac().clusterRoleBindings(), it -> subjects(it, it.getSubjects()))
         .forEach(bound::addAll);
-    Map<Boolean, List<PodInfo>> pods =
+    return ApiPods.of(
         Pages.of(
                 client.pods().inAnyNamespace(),
-                pod ->
-                    Optional.of(pod)
-                        .filter(it -> asks(it, bound) && before.filter(made(it)::isAfter).isEmpty())
-                        .map(it -> new Found(PodReader.pod(it), FromApi.isReady(it))))
+                pod -> Optional.of(pod).filter(it -> asks(it, bound)).map(it -> seen(it, budgets, before)))
             .stream()
             .flatMap(Optional::stream)
             .filter(it -> !it.pod().ended() && !it.pod().mirror())
-            .collect(
-                Collectors.partitioningBy(
-                    Found::ready, Collectors.mapping(Found::pod, Collectors.toList())));
-    return new ApiPods(pods.getOrDefault(true, List.of()), pods.getOrDefault(false, List.of()));
+            .toList());
   }
 
-  private static Instant made(Pod pod) {
-    return Instant.parse(pod.getMetadata().getCreationTimestamp());
+  private static ApiPods.Seen seen(Pod pod, Budgets budgets, Optional<Instant> before) {
+    boolean stays = pod.getMetadata().getDeletionTimestamp() == null;
+    Instant made = Instant.parse(pod.getMetadata().getCreationTimestamp());
+    return new ApiPods.Seen(
+        PodReader.pod(pod),
+        stays && before.filter(made::isAfter).isEmpty(),
+        stays && FromApi.isReady(pod),
+        budgets.holding(pod));
   }
 
   /// What Kubernetes itself gives to all, such as discovery, counts for nothing.
@@ -73,8 +70,7 @@ public record ApiPods(List<PodInfo> ready, List<PodInfo> unready) {
 
   private static boolean asks(Pod pod, Set<String> bound) {
     String namespace = pod.getMetadata().getNamespace();
-    return pod.getMetadata().getDeletionTimestamp() == null
-        && FromApi.orEmpty(pod.getSpec().getVolumes()).stream().anyMatch(ApiPods::hasToken)
+    return FromApi.orEmpty(pod.getSpec().getVolumes()).stream().anyMatch(ApiPodsReader::hasToken)
         && Stream.of(
                 ACCOUNT + namespace + ":" + pod.getSpec().getServiceAccountName(),
                 ACCOUNTS + ":" + namespace,

@@ -1,0 +1,49 @@
+package io.kubegraft.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The pods that ask the API, and must restart: most such programs read the CA only once, and some
+/// their token, too.
+///
+/// @param evictable those that kubegraft may evict
+/// @param left to the operator
+/// @param closedBudgets names of those that cover an evictable pod, and allow no eviction now
+public record ApiPods(List<PodInfo> evictable, List<PodInfo> left, List<String> closedBudgets) {
+  public static final ApiPods NONE = of(List.of());
+
+  /// @param due whether it is from before the change, and is not ending
+  /// @param ready also not if it is ending
+  public record Seen(PodInfo pod, boolean due, boolean ready, List<String> closedBudgets) {}
+
+  /// Left is a pod that is not ready; one whose StatefulSet has such a pod, because a quorum may
+  /// need it; and one of a Job or an operator, because nothing says when its successor serves.
+  public static ApiPods of(List<Seen> all) {
+    Set<String> degraded =
+        all.stream()
+            .filter(it -> !it.ready())
+            .flatMap(it -> statefulSet(it.pod()).stream())
+            .collect(Collectors.toSet());
+    Map<Boolean, List<Seen>> due =
+        all.stream()
+            .filter(Seen::due)
+            .collect(Collectors.partitioningBy(it -> it.ready() && mayGo(it.pod(), degraded)));
+    List<Seen> evictable = due.getOrDefault(true, List.of());
+    return new ApiPods(
+        evictable.stream().map(Seen::pod).toList(),
+        due.getOrDefault(false, List.of()).stream().map(Seen::pod).toList(),
+        evictable.stream().flatMap(it -> it.closedBudgets().stream()).distinct().sorted().toList());
+  }
+
+  private static boolean mayGo(PodInfo pod, Set<String> degraded) {
+    return (pod.owner().isEmpty() || pod.isReplica() || pod.isOfDaemonSet())
+        && statefulSet(pod).filter(degraded::contains).isEmpty();
+  }
+
+  private static Optional<String> statefulSet(PodInfo pod) {
+    return pod.owner().filter(by -> by.kind().equals("StatefulSet")).map(_ -> pod.workload());
+  }
+}
