@@ -15,21 +15,22 @@ import java.util.stream.Collectors;
 public record ApiPods(List<PodInfo> evictable, List<PodInfo> left, List<String> closedBudgets) {
   public static final ApiPods NONE = of(List.of());
 
-  /// @param due whether it is from before the change, and is not ending
-  /// @param ready also not if it is ending
-  public record Seen(PodInfo pod, boolean due, boolean ready, List<String> closedBudgets) {}
+  /// @param old whether it is from before the change
+  public record Seen(
+      PodInfo pod, boolean old, boolean ending, boolean ready, List<String> closedBudgets) {}
 
   /// Left is a pod that is not ready; one whose StatefulSet has such a pod, because a quorum may
   /// need it; and one of a Job or an operator, because nothing says when its successor serves.
   public static ApiPods of(List<Seen> all) {
+    // A successor that is not ready yet is waited for, also by a run that continues.
     Set<String> degraded =
         all.stream()
-            .filter(it -> !it.ready())
+            .filter(it -> it.ending() || (it.old() && !it.ready()))
             .flatMap(it -> statefulSet(it.pod()).stream())
             .collect(Collectors.toSet());
     Map<Boolean, List<Seen>> due =
         all.stream()
-            .filter(Seen::due)
+            .filter(it -> it.old() && !it.ending())
             .collect(Collectors.partitioningBy(it -> it.ready() && mayGo(it.pod(), degraded)));
     List<Seen> evictable = due.getOrDefault(true, List.of());
     return new ApiPods(

@@ -22,7 +22,8 @@ public record CaChange(String kept, String dropped) {
         core.stream()
             .filter(HostCertificates::isControlPlane)
             .flatMap(has -> has.all().stream())
-            .filter(it -> it.use() != CertificateUse.CA && Rotated.caOf(it.use()) == rotation.what())
+            .filter(
+                it -> it.use() != CertificateUse.CA && Rotated.caOf(it.use()) == rotation.what())
             .flatMap(it -> it.issuer().stream())
             .findFirst()
             .orElse("");

@@ -50,7 +50,10 @@ public record CertificateSurvey(
   /// Some of {@link HostTrust#otherKubeconfigs}, each as `PATH on HOST`.
   public List<String> otherKubeconfigs(Predicate<HostTrust.Place> which) {
     return hosts.keySet().stream()
-        .flatMap(host -> of(host).trust().otherKubeconfigs().stream().filter(which).map(place -> place.path() + " on " + host))
+        .flatMap(host ->
+            of(host).trust().otherKubeconfigs().stream()
+                .filter(which)
+                .map(place -> place.path() + " on " + host))
         .toList();
   }
 }

@@ -68,7 +68,10 @@ public enum CertificateUse {
 
   /// Whether programs may check it that kubegraft does not restart.
   public boolean isCheckedByOthers() {
-    return this == APISERVER || this == FRONT_PROXY_CLIENT || this == ETCD_SERVER || this == ETCD_PEER;
+    return this == APISERVER
+        || this == FRONT_PROXY_CLIENT
+        || this == ETCD_SERVER
+        || this == ETCD_PEER;
   }
 
   /// Every {@link #reader}.

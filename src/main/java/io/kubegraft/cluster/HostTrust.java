@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// @param obstacles why a CA can't be rotated here
 /// @param requested by a certificate's path, the digest of the key that waits for the next one
 public record HostTrust(
-    List<Place> places, List<Place> otherKubeconfigs,
+    List<Place> places,
+    List<Place> otherKubeconfigs,
     Set<String> marks,
     String rootCa,
     boolean checksKubelets,
@@ -49,7 +50,7 @@ public record HostTrust(
   public HostTrust {
     places = List.copyOf(places);
     otherKubeconfigs = List.copyOf(otherKubeconfigs);
-marks = Set.copyOf(marks);
+    marks = Set.copyOf(marks);
     obstacles = Map.copyOf(obstacles);
     requested = Map.copyOf(requested);
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// The story of rotations with one control plane and etcd in its pod, with runs that are killed;
 /// and with a CA that ends, and one whose key is elsewhere.
-@Story(minutes = 35, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+@Story(minutes = 40, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
 class KubeadmRotationIT extends RotationStory {
 
   private static final String OFF = "k8s-node5";
@@ -51,7 +51,7 @@ class KubeadmRotationIT extends RotationStory {
         .doesNotContain("begin round 2");
 
     useAnotherCa(lab, "--without", OFF);
-dropTheOldCa(lab, "--without", OFF);
+    dropTheOldCa(lab, "--without", OFF);
 
     lab.on(OFF);
     assertThat(kubegraft.run("status", "-i", inventory()).oneLine())
@@ -153,7 +153,7 @@ dropTheOldCa(lab, "--without", OFF);
             List.of(
                 "sh",
                 "-ec",
-                "cd \"$0\"; for f in *.csr; do openssl x509 -req -in $f -copy_extensions copy -CA ../ca.crt -CAkey ../ca.key -days 700 -set_serial 0x77$(date +%N) -out ${f%.csr}.crt; done; ! grep PRIVATE *",
+                "cd \"$0\"; for f in *.csr; do openssl x509 -req -in $f -copy_extensions copy -CA ../ca.crt -CAkey ../ca.key -days 700 -set_serial 0x770$(date +%N) -out ${f%.csr}.crt; done; ! grep PRIVATE *",
                 folder.toString()))
         .mustBeOk();
     System.out.println(kubegraft.run(renew).mustBeOk());

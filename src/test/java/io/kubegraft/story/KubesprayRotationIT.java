@@ -70,7 +70,9 @@ class KubesprayRotationIT extends RotationStory {
   }
 
   private static void assertKubeProxyWasServed(Lab lab, String host) {
-    assertThat(requestsOfKubeProxy(lab, host).lines()).as(host).allMatch(line -> line.contains("code=\"20"));
+    assertThat(requestsOfKubeProxy(lab, host).lines())
+        .as(host)
+        .allMatch(line -> line.contains("code=\"20"));
   }
 
   private static String requestsOfKubeProxy(Lab lab, String host) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -153,7 +152,9 @@ final class OnLab
   public void afterAll(ExtensionContext context) {
     held(context).there().ifPresent(lab -> lab.endStory(failed));
     long tests =
-        AnnotationSupport.findAnnotatedMethods(context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN).size();
+        AnnotationSupport.findAnnotatedMethods(
+                context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN)
+            .size();
     if (!failed && context.getExecutionException().isEmpty() && testsPassed == tests) {
       PASSED.add(name(context), digest);
     }

@@ -37,6 +37,7 @@ abstract class RotationStory {
       set -e
       cd /root
       openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=typha-server -keyout typha.key -out typha.crt -CA /etc/kubernetes/pki/ca.crt -CAkey /etc/kubernetes/pki/ca.key
+      cat /etc/kubernetes/pki/ca.crt >>typha.crt
       kubectl -n kube-system create secret tls typha-server --cert typha.crt --key typha.key --dry-run=client -oyaml | kubectl apply -f -
       """;
 
@@ -162,7 +163,9 @@ abstract class RotationStory {
 
   private String[] rotateCa(String[] more, String... options) {
     return certs(
-        Stream.of(new String[] {"rotate", "ca"}, options, more).flatMap(Stream::of).toArray(String[]::new));
+        Stream.of(new String[] {"rotate", "ca"}, options, more)
+            .flatMap(Stream::of)
+            .toArray(String[]::new));
   }
 
   @Test

@@ -105,7 +105,11 @@ record CertificateFiles(
     try {
       Optional<TrustAction.Worker> worker = succession.flatMap(Succession::worker);
       if (worker.isPresent() && !Reissue.isOfNode(chain.getFirst(), worker.get())) {
-        throw failure(item, "it is not a certificate of the node " + worker.get().node() + ", or it has a name of the API that the inventory does not give this host");
+        throw failure(
+            item,
+            "it is not a certificate of the node "
+                + worker.get().node()
+                + ", or it has a name of the API that the inventory does not give this host");
       }
       List<X509Certificate> next = new ArrayList<>();
       next.add(

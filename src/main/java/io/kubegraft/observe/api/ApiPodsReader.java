@@ -6,14 +6,11 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.PodInfo;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +31,10 @@ final class ApiPodsReader {
     return ApiPods.of(
         Pages.of(
                 client.pods().inAnyNamespace(),
-                pod -> Optional.of(pod).filter(it -> asks(it, bound)).map(it -> seen(it, budgets, before)))
+                pod ->
+                    Optional.of(pod)
+                        .filter(it -> asks(it, bound))
+                        .map(it -> seen(it, budgets, before)))
             .stream()
             .flatMap(Optional::stream)
             .filter(it -> !it.pod().ended() && !it.pod().mirror())
@@ -42,12 +42,12 @@ final class ApiPodsReader {
   }
 
   private static ApiPods.Seen seen(Pod pod, Budgets budgets, Optional<Instant> before) {
-    boolean stays = pod.getMetadata().getDeletionTimestamp() == null;
     Instant made = Instant.parse(pod.getMetadata().getCreationTimestamp());
     return new ApiPods.Seen(
         PodReader.pod(pod),
-        stays && before.filter(made::isAfter).isEmpty(),
-        stays && FromApi.isReady(pod),
+        before.filter(made::isAfter).isEmpty(),
+        pod.getMetadata().getDeletionTimestamp() != null,
+        FromApi.isReady(pod),
         budgets.holding(pod));
   }
 

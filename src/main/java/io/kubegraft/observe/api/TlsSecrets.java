@@ -21,7 +21,8 @@ public final class TlsSecrets {
             secret ->
                 Optional.ofNullable(FromApi.orEmpty(secret.getData()).get("tls.crt"))
                     .filter(which)
-                    .map(_ -> secret.getMetadata().getNamespace() + "/" + secret.getMetadata().getName()))
+                    .map(_ ->
+                        secret.getMetadata().getNamespace() + "/" + secret.getMetadata().getName()))
         .stream()
         .flatMap(Optional::stream)
         .toList();

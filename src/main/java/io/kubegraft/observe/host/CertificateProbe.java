@@ -206,7 +206,8 @@ public final class CertificateProbe {
 
   private HostTrust trust() {
     return new HostTrust(
-        places("trusts"), places("other-kubeconfig"),
+        places("trusts"),
+        places("other-kubeconfig"),
         lines("mark", 2).map(List::getLast).collect(Collectors.toSet()),
         lines("root-ca", 2).map(line -> Reported.line(line.get(1))).findFirst().orElse(""),
         facts.containsKey("checks-kubelets"),

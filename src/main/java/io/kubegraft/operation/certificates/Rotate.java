@@ -24,6 +24,7 @@ import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,21 +66,32 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
         what.concernsWorkers() ? api.pods().asking(podsBefore(api, turns)) : ApiPods.NONE,
         switch (what) {
           case CA, ETCD_CA, FRONT_PROXY_CA -> signedByTheDropped(api, certificates, rotation);
-          case SERVICE_ACCOUNT_KEY -> api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList();
+          case SERVICE_ACCOUNT_KEY ->
+              api.accountTokens().stored().stream().map(AccountTokens.Stored::fullName).toList();
           case ENCRYPTION_KEY -> List.of();
         });
   }
 
-  private static List<String> signedByTheDropped(KubeApi api, CertificateSurvey found, Rotation rotation) {
-    List<HostCertificates> core = found.hosts().values().stream().filter(HostCertificates::isCore).toList();
+  private static List<String> signedByTheDropped(
+      KubeApi api, CertificateSurvey found, Rotation rotation) {
+    List<HostCertificates> core =
+        found.hosts().values().stream().filter(HostCertificates::isCore).toList();
     String dropped = CaChange.among(rotation, core).dropped();
     return core.stream()
         .flatMap(has -> has.of(CertificateUse.CA))
         .flatMap(file -> CertificateProbe.chain(file.encoded()).stream())
         .filter(ca -> CertificateProbe.digest(ca).equals(dropped))
         .findFirst()
-        .map(ca -> api.tlsSecrets().with(text -> CertificateProbe.chain(text).stream().anyMatch(one -> CertificateProbe.isSignedBy(one, ca))))
+        .map(ca -> api.tlsSecrets().with(text -> dependsOn(CertificateProbe.chain(text), ca)))
         .orElse(List.of());
+  }
+
+  /// People put ca.crt behind a certificate, and during a rotation that file has both CAs.
+  private static boolean dependsOn(List<X509Certificate> chain, X509Certificate ca) {
+    return chain.stream()
+        .filter(
+            one -> one.equals(chain.getFirst()) || !one.getPublicKey().equals(ca.getPublicKey()))
+        .anyMatch(one -> CertificateProbe.isSignedBy(one, ca));
   }
 
   /// When the service account key turns round, all pods are old again.

@@ -5,7 +5,6 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Longer;
@@ -225,11 +224,16 @@ public final class Extension {
               "for nodes that join",
               List.of(pods));
       PodRestarts.refusal(List.of(pods), published.pods(), eviction).ifPresent(due::refuse);
-PodRestarts.notes(published.pods(), "after this run").forEach(due::note);
+      PodRestarts.notes(published.pods(), "after this run").forEach(due::note);
     }
     if (!steps.all().isEmpty()) {
-      List<String> others = survey.otherKubeconfigs(place -> cas.entrySet().stream().anyMatch(it -> isShorter(place, it.getKey(), it.getValue())));
-due.note(new Note("kubeconfigs elsewhere, and other clients of the API and of etcd, work until the end of the CA's certificate that they have. Give them the new one before that" + (others.isEmpty() ? "" : ", also these: " + Many.names(others))));
+      List<String> others =
+          survey.otherKubeconfigs(place ->
+              cas.entrySet().stream().anyMatch(it -> isShorter(place, it.getKey(), it.getValue())));
+      due.note(
+          new Note(
+              "kubeconfigs elsewhere, and other clients of the API and of etcd, work until the end of the CA's certificate that they have. Give them the new one before that"
+                  + (others.isEmpty() ? "" : ", also these: " + Many.names(others))));
     }
     return Stream.concat(last.stream(), workers.stream()).toList();
   }

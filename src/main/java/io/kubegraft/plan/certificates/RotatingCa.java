@@ -2,7 +2,6 @@ package io.kubegraft.plan.certificates;
 
 import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.Rotated;
@@ -33,11 +32,16 @@ final class RotatingCa implements Rotating {
   private final List<String> core;
   private final String coordinator;
   private final List<String> secrets;
-private final CaChange change;
+  private final CaChange change;
 
   /// @param core by the inventory: what a worker says of itself gets it no key
   /// @param secrets with a certificate of the CA that goes
-  RotatingCa(CertificateSurvey survey, Rotation rotation, List<String> core, String coordinator, List<String> secrets) {
+  RotatingCa(
+      CertificateSurvey survey,
+      Rotation rotation,
+      List<String> core,
+      String coordinator,
+      List<String> secrets) {
     this.survey = survey;
     this.rotation = rotation;
     this.core = core;
@@ -135,18 +139,24 @@ private final CaChange change;
                   List.of(),
                   readers,
                   change.distrusting(has).isPresent()));
-      case USE -> Optional.of(signing(host, false, isFrontProxys() ? "sign with " : "certificates of clients by "));
+      case USE ->
+          Optional.of(
+              signing(host, false, isFrontProxys() ? "sign with " : "certificates of clients by "));
       case SERVE ->
           Optional.of(signing(host, true, "certificates of servers by "))
               .filter(task -> core.contains(host) && !task.items().isEmpty());
       // A request is authenticated once: a watch of an old certificate lasts as long as its server.
-case DROP ->
+      case DROP ->
           Optional.of(
               new Task(
                   "trust only " + rotation.keptInWords(),
                   places,
                   List.of(),
-                  new CaReaders(readers.programs(), readers.etcd(), readers.apiServer() || has.isControlPlane()), has.trust().with(List.of(change.dropped())).findAny().isPresent()));
+                  new CaReaders(
+                      readers.programs(),
+                      readers.etcd(),
+                      readers.apiServer() || has.isControlPlane()),
+                  has.trust().with(List.of(change.dropped())).findAny().isPresent()));
       default -> Optional.empty();
     };
   }
@@ -179,8 +189,7 @@ case DROP ->
     return isEtcds() || !changed
         ? List.of()
         : survey.of(coordinator).signing(change.both()).stream()
-            .<TrustAction>map(
-                ca -> new TrustAction.Publish(ca.path(), isFrontProxys()))
+            .<TrustAction>map(ca -> new TrustAction.Publish(ca.path(), isFrontProxys()))
             .toList();
   }
 
@@ -252,10 +261,11 @@ case DROP ->
             Next.on(coordinator, "cat /etc/kubernetes/admin.conf").as("after round 2")));
     notes.add(
         new Note(
-            "until --finish, whoever has an old certificate of an administrator or a kubelet can have the new CA sign one through the API. An administrator can also make tokens: after such a leak, delete the bootstrap tokens and rotate service-account-key. If a control plane's files have leaked, also front-proxy-ca, etcd-ca and encryption-key",
+            "until --finish, whoever has an old certificate of an administrator or a kubelet can have the new CA sign one through the API. Both can also get tokens: after such a leak, rotate service-account-key and delete the bootstrap tokens. If a control plane's files have leaked, also front-proxy-ca, etcd-ca and encryption-key",
             List.of(),
             Next.kubectl("get csr").as("shows those of the last hour")));
-    List<String> copies = new ArrayList<>(survey.otherKubeconfigs(place -> place.has(change.dropped()) && !place.has(change.kept())));
+    List<String> copies =
+        new ArrayList<>(survey.otherKubeconfigs(place -> place.has(change.dropped())));
     survey
         .hosts()
         .forEach((host, has) -> {
@@ -268,7 +278,10 @@ case DROP ->
         });
     if (!copies.isEmpty()) {
       notes.add(
-          new Note("these are not changed, and need a new kubeconfig before --finish:", copies));
+          new Note(
+              "these kubeconfigs are not changed. Before --finish each needs %s, and a certificate of it:"
+                  .formatted(rotation.keptInWords()),
+              copies));
     }
     return notes;
   }

@@ -5,7 +5,6 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -128,7 +127,9 @@ public final class Rounds {
             ? new RotatingCa(
                 survey,
                 rotation,
-                survey.hosts().keySet().stream().filter(admission::isCore).toList(), coordinator, found.secrets())
+                survey.hosts().keySet().stream().filter(admission::isCore).toList(),
+                coordinator,
+                found.secrets())
             : new RotatingKey(survey, rotation, found.keys(), found.secrets());
     List<String> unread =
         survey.unread().keySet().stream()
@@ -353,10 +354,7 @@ public final class Rounds {
                 task.headline() + task.readers().inWords(),
                 source(),
                 holders.stream().filter(it -> it.host().equals(host)).findFirst(),
-                core
-                    ? Optional.empty()
-                    : Optional.of(
-                        worker(spec.host(host).orElseThrow())),
+                core ? Optional.empty() : Optional.of(worker(spec.host(host).orElseThrow())),
                 task.files(),
                 task.items(),
                 task.readers(),
@@ -369,7 +367,8 @@ public final class Rounds {
   /// The API's certificate may name it, too: it was a control plane, or has a load balancer.
   private TrustAction.Worker worker(HostSpec host) {
     List<String> own = HostIdentities.inCertificates(host);
-    return new TrustAction.Worker(host.nodeName(), apiNames.stream().filter(name -> !own.contains(name)).toList());
+    return new TrustAction.Worker(
+        host.nodeName(), apiNames.stream().filter(name -> !own.contains(name)).toList());
   }
 
   /// @param part of the round: servers, workers, the rest
@@ -448,7 +447,12 @@ public final class Rounds {
   }
 
   private Plan done() {
-    Optional<Refusal> held = PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction()).or(() -> rotating.holdsTheEnd().filter(_ -> wanted.finish() && rotation.canTurn()));
+    Optional<Refusal> held =
+        PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction())
+            .or(() ->
+                rotating
+                    .holdsTheEnd()
+                    .filter(_ -> wanted.finish() && rotation.reached() == Stage.READY));
     if (held.isPresent()) {
       return Plan.refused(held.get());
     }
@@ -471,7 +475,9 @@ public final class Rounds {
         });
     if (rotation.canTurn()) {
       notes.addAll(rotating.beforeTheEnd());
-if (rotating.podsAfter().isPresent()) { notes.addAll(PodRestarts.notes(found.pods(), "between round 2 and --finish")); }
+      if (rotating.podsAfter().isPresent()) {
+        notes.addAll(PodRestarts.notes(found.pods(), "between round 2 and --finish"));
+      }
     }
     if (rotation.canTurn() && !wanted.finish()) {
       notes.add(

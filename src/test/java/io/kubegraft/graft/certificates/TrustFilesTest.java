@@ -168,7 +168,9 @@ class TrustFilesTest {
     turn(Stage.TRUST);
 
     assertThat(host.text(other)).isEqualTo(before);
-    assertThat(CertificateProbe.read(host).trust().otherKubeconfigs()).singleElement().matches(it -> it.path().equals(other) && it.ends().size() == 1);
+    assertThat(CertificateProbe.read(host).trust().otherKubeconfigs())
+        .singleElement()
+        .matches(it -> it.path().equals(other) && it.ends().size() == 1);
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -60,7 +59,7 @@ public final class Keyring {
 
     List<HostTrust.Place> otherKubeconfigs = List.of();
 
-boolean isCore() {
+    boolean isCore() {
       return plane || member;
     }
   }
@@ -70,7 +69,7 @@ boolean isCore() {
   public final Set<String> off = new TreeSet<>();
   public final List<Rotation> rotations = new ArrayList<>();
   ApiPods pods = ApiPods.NONE;
-List<String> secrets = List.of();
+  List<String> secrets = List.of();
 
   /// What pods have read, of the CA; and what has signed or written tokens and stored values.
   public List<String> podsTrust = List.of(OLD);
@@ -147,7 +146,8 @@ List<String> secrets = List.of();
         Set.of(),
         List.copyOf(rotations),
         keys,
-        pods, secrets);
+        pods,
+        secrets);
   }
 
   private Set<Stage> shown(OnHost host) {
@@ -224,7 +224,9 @@ List<String> secrets = List.of();
         path,
         path + ".key",
         "",
-        name, use == CertificateUse.APISERVER ? List.of("10.200.70.14", "kubernetes") : List.of(), "1f",
+        name,
+        use == CertificateUse.APISERVER ? List.of("10.200.70.14", "kubernetes") : List.of(),
+        "1f",
         0,
         ends,
         name,

@@ -257,9 +257,20 @@ class RoundsTest {
 
   /// @param kind of its owner; empty for none
   private static PodInfo pod(String kind) {
-    return new PodInfo("a", "one", "1", WORKER,
+    return new PodInfo(
+        "a",
+        "one",
+        "1",
+        WORKER,
         Optional.of(new PodInfo.Owner(kind, "db")).filter(_ -> !kind.isEmpty()),
-        false, false, List.of(), List.of(), new Resources(0, 0, 1), Set.of(), Map.of(), Set.of());
+        false,
+        false,
+        List.of(),
+        List.of(),
+        new Resources(0, 0, 1),
+        Set.of(),
+        Map.of(),
+        Set.of());
   }
 
   private static String notes(Plan plan) {
@@ -268,32 +279,49 @@ class RoundsTest {
 
   @Test
   void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
-    keyring.pods = ApiPods.of(List.of(new ApiPods.Seen(pod(""), true, true, List.of())));
+    keyring.pods = ApiPods.of(List.of(new ApiPods.Seen(pod(""), true, false, true, List.of())));
 
     assertThat(refusal(plan())).contains("a/one", "--force");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "ReplicaSet, false, true",
-    "DaemonSet, false, true",
-    "StatefulSet, true, true",
-    "StatefulSet, false, false",
-    "Job, true, false",
-    "InstanceManager, true, false"
+    "ReplicaSet, ending, true",
+    "DaemonSet, ending, true",
+    "StatefulSet, new, true",
+    "StatefulSet, ending, false",
+    "StatefulSet, old, false",
+    "Job, new, false",
+    "InstanceManager, new, false"
   })
-  void aPodIsEvictedOnlyIfItsWorkloadIsKnownToBearThatAndIsNamedOtherwise(String kind, boolean siblingIsReady, boolean evicted) {
-    keyring.pods = ApiPods.of(List.of(
-        new ApiPods.Seen(pod(kind), true, true, List.of("a/budget")),
-        new ApiPods.Seen(pod(kind), false, siblingIsReady, List.of())));
+  void aPodIsEvictedOnlyIfItsWorkloadIsKnownToBearThatAndIsNamedOtherwise(
+      String kind, String unready, boolean evicted) {
+    keyring.pods =
+        ApiPods.of(
+            List.of(
+                new ApiPods.Seen(pod(kind), true, false, true, List.of("a/budget")),
+                new ApiPods.Seen(
+                    pod(kind),
+                    !unready.equals("new"),
+                    unready.equals("ending"),
+                    false,
+                    List.of())));
 
-    assertThat(run().steps()).filteredOn(step -> step.disrupts() instanceof Disruption.Evicts).hasSize(evicted ? 1 : 0);
-    assertThat(notes(plan("finish"))).contains(evicted ? "a/budget" : "a/db").doesNotContain(evicted ? "a/db" : "a/budget");
+    assertThat(run().steps())
+        .filteredOn(step -> step.disrupts() instanceof Disruption.Evicts)
+        .hasSize(evicted ? 1 : 0);
+    assertThat(notes(plan("finish")))
+        .contains(evicted ? "a/budget" : "a/db")
+        .doesNotContain(evicted ? "a/db" : "a/budget");
   }
 
   @Test
   void noCaIsDroppedWhileASecretOfKubeSystemHasItsCertificate() {
     keyring.secrets = List.of("kube-system/typha-server", "shop/webhook");
+    keyring.off.add(WORKER);
+    run();
+    assertThat(plan("finish").leftOut()).as("the old key still signs").hasSize(1);
+    keyring.off.clear();
     assertThat(notes(run())).contains(keyring.secrets);
 
     assertThat(refusal(plan("finish"))).contains("kube-system/typha-server");
@@ -303,18 +331,24 @@ class RoundsTest {
   }
 
   @Test
-  void kubeconfigsOfOtherProgramsAreNamedUntilTheyHaveTheNewCa() {
-    keyring.on(TWO).otherKubeconfigs = List.of(
-        new HostTrust.Place("/old.conf", "", Map.of("old", 1L)),
-        new HostTrust.Place("/both.conf", "", Map.of("old", 1L, "new", 1L)),
-        new HostTrust.Place("/foreign.conf", "", Map.of("other", 1L)));
+  void kubeconfigsOfOtherProgramsAreNamedWhileTheyHaveTheOldCa() {
+    keyring.on(TWO).otherKubeconfigs =
+        List.of(
+            new HostTrust.Place("/old.conf", "", Map.of("old", 1L)),
+            new HostTrust.Place("/both.conf", "", Map.of("old", 1L, "new", 1L)),
+            new HostTrust.Place("/foreign.conf", "", Map.of("other", 1L)));
 
-    assertThat(notes(plan())).contains("/old.conf on " + TWO).doesNotContain("/both.conf", "/foreign.conf");
+    assertThat(notes(plan()))
+        .contains("/old.conf on " + TWO, "/both.conf")
+        .doesNotContain("/foreign.conf");
   }
 
   private static Stream<TrustAction.Turn> turnsOn(String host, Plan plan) {
-    return plan.steps().stream().filter(step -> step.host().equals(host)).map(Step::action)
-        .filter(TrustAction.Turn.class::isInstance).map(TrustAction.Turn.class::cast);
+    return plan.steps().stream()
+        .filter(step -> step.host().equals(host))
+        .map(Step::action)
+        .filter(TrustAction.Turn.class::isInstance)
+        .map(TrustAction.Turn.class::cast);
   }
 
   @ParameterizedTest
@@ -323,7 +357,8 @@ class RoundsTest {
     keyring = of(what, "key");
     run();
 
-    assertThat(turnsOn(TWO, plan("finish"))).anyMatch(turn -> turn.stage() == Stage.DROP && turn.readers().apiServer());
+    assertThat(turnsOn(TWO, plan("finish")))
+        .anyMatch(turn -> turn.stage() == Stage.DROP && turn.readers().apiServer());
   }
 
   @Test
@@ -336,7 +371,10 @@ class RoundsTest {
 
   @Test
   void aWorkerKeepsItsOwnAddressAlthoughTheApiHasItToo() {
-    assertThat(turnsOn(WORKER, plan()).flatMap(turn -> turn.worker().orElseThrow().apiNames().stream())).containsOnly("kubernetes");
+    assertThat(
+            turnsOn(WORKER, plan())
+                .flatMap(turn -> turn.worker().orElseThrow().apiNames().stream()))
+        .containsOnly("kubernetes");
   }
 
   @ParameterizedTest

@@ -188,7 +188,9 @@ public final class Surveys {
                     List.of(
                         new HostTrust.Place(
                             "/pki/ca", "", Map.of(host.of(CA).publicKey, host.of(CA).ends))),
-                    List.of(), host.marks, "/pki/ca",
+                    List.of(),
+                    host.marks,
+                    "/pki/ca",
                     false,
                     Map.of(),
                     Map.of())));
