@@ -125,6 +125,7 @@ void answer(HttpExchange exchange, int port) throws IOException {
         case "version" -> "{\"major\":\"1\",\"minor\":\"35\",\"gitVersion\":\"v1.35.4\"}";
         case "nodes" -> list("v1", "Node", node("k8s-node1", "control-plane"), node("k8s-node4", "worker"));
         case "daemonsets" -> list("apps/v1", "DaemonSet");
+        case "configmaps" -> list("v1", "ConfigMap");
         case "pods" -> list("v1", "Pod", apiServer(port));
         case "kubeadm-config" ->
             """
