@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /// 2. They stay there too: a later Kubespray run expects every member's on the first etcd host.
 /// 3. `ca.pem`, the pairs and, for a member, `ca-key.pem` go to the new host in one stream through
 ///    memory, with owners and modes as they have them on the signer; again into a folder of their
-///    own first. What is there already is not written over; what is there and differs is an error.
+///    own first. What is there already is not written over; what is there and differs is an error,
+///    unless it is a good pair of the same CA.
 ///
 /// A key is never an argument, never printed, never on the machine that kubegraft runs on.
 public final class EtcdCertificates implements Work {

@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2086
 # Takes the files $files from an archive on standard input, into the folder $aside first.
 : "${folder?}" "${aside?}" "${files?}" "${owner?}" "${group?}" "${mode?}"
+. ./certificates.sh
 set -eu
 umask 077
 parent=${folder%/*}
@@ -13,9 +14,12 @@ mkdir "$aside"
 tar -C "$aside" -xpf -
 cat >/dev/null
 for f in $files; do
+  pair=${f%.pem}
   [ -s "$aside/$f" ] || { echo "$f was not received" >&2; exit 1; }
   if [ ! -e "$folder/$f" ]; then :
   elif cmp -s "$aside/$f" "$folder/$f"; then continue
+  # The host's own, which a renewal or a rotation has made. ca.pem came first, and is the same.
+  elif [ "${pair%-key}" != ca ] && [ -z "$(judge "$folder" "${pair%-key}")" ]; then continue
   else
     echo "$folder/$f already exists and is different from the new one" >&2
     exit 3

@@ -234,6 +234,19 @@ class EtcdCertificatesTest {
                 .isEqualTo(before.get(name.substring(0, name.indexOf(".old-")))));
   }
 
+  /// After a renewal or a rotation, the signer's copy of a control plane's pair is another one.
+  @Test
+  void aGoodPairThatTheHostHasStaysInUse() throws Exception {
+    RealEtcdHosts.carryOut(hosts.certify(2));
+    signer.must("rm " + FOLDER + "/*-k8s-node2*.pem", RealEtcdHosts.LIMIT);
+    newcomer.must("cd " + FOLDER + " && rm member-* admin-*", RealEtcdHosts.LIMIT);
+    Map<String, String> before = contents(newcomer);
+
+    RealEtcdHosts.carryOut(hosts.certify(2));
+
+    assertThat(contents(newcomer)).containsAllEntriesOf(before).containsKey("member-k8s-node2.pem");
+  }
+
   @Test
   void aKeyIsNeverPrinted() throws Exception {
     List<String> told = new java.util.ArrayList<>();
