@@ -170,7 +170,7 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public int carryOut(
       AgreedPlan saved, OutputFormat shown, RunSettings settings, InventoryCommand applying) {
-    return ifDown(shown, revive -> revive.carryOut(true, Optional.of(saved)))
+    return ifDown(shown, revive -> revive.carryOut(settings, Optional.of(saved)))
         .orElseGet(() -> PlanningCommand.super.carryOut(saved, shown, settings, applying));
   }
 

@@ -39,7 +39,7 @@ final class PlanOrDoOptions {
   /// For a cluster that is down.
   int carryOut(Revive revive, OutputOptions output, RunOptions run, CommandSpec parsed) {
     if (!planOnly) {
-      return revive.carryOut(run.yes(), Optional.empty());
+      return revive.carryOut(run, Optional.empty());
     }
     Revive.Shown shown = revive.plan();
     saving.save(shown.plan(), shown.cluster(), parsed, output.people());

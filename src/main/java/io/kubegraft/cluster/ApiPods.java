@@ -10,14 +10,32 @@ import java.util.stream.Collectors;
 /// their token, too.
 ///
 /// @param evictable those that kubegraft may evict
+/// @param ofNetwork the ids of those among them that other pods may need, to end and to start
 /// @param left to the operator
 /// @param closedBudgets names of those that cover an evictable pod, and allow no eviction now
-public record ApiPods(List<PodInfo> evictable, List<PodInfo> left, List<String> closedBudgets) {
+public record ApiPods(
+    List<PodInfo> evictable,
+    Set<String> ofNetwork,
+    List<PodInfo> left,
+    List<String> closedBudgets) {
   public static final ApiPods NONE = of(List.of());
+
+  public enum Kind {
+    ORDINARY,
+    /// Of a DaemonSet in the host's network, as those of kube-proxy and of pod networks are.
+    NETWORK,
+    /// Its workload has the strategy OnDelete, or it serves FUSE volumes, which end with it.
+    BY_HAND
+  }
 
   /// @param old whether it is from before the change
   public record Seen(
-      PodInfo pod, boolean old, boolean ending, boolean ready, List<String> closedBudgets) {}
+      PodInfo pod,
+      Kind kind,
+      boolean old,
+      boolean ending,
+      boolean ready,
+      List<String> closedBudgets) {}
 
   /// Left is a pod that is not ready; one whose StatefulSet has such a pod, because a quorum may
   /// need it; and one of a Job or an operator, because nothing says when its successor serves.
@@ -31,12 +49,26 @@ public record ApiPods(List<PodInfo> evictable, List<PodInfo> left, List<String> 
     Map<Boolean, List<Seen>> due =
         all.stream()
             .filter(it -> it.old() && !it.ending())
-            .collect(Collectors.partitioningBy(it -> it.ready() && mayGo(it.pod(), degraded)));
+            .collect(
+                Collectors.partitioningBy(
+                    it -> it.ready() && it.kind() != Kind.BY_HAND && mayGo(it.pod(), degraded)));
     List<Seen> evictable = due.getOrDefault(true, List.of());
     return new ApiPods(
         evictable.stream().map(Seen::pod).toList(),
+        evictable.stream()
+            .filter(it -> it.kind() == Kind.NETWORK)
+            .map(it -> it.pod().id())
+            .collect(Collectors.toSet()),
         due.getOrDefault(false, List.of()).stream().map(Seen::pod).toList(),
         evictable.stream().flatMap(it -> it.closedBudgets().stream()).distinct().sorted().toList());
+  }
+
+  /// The evictable ones; each group is done before the next begins. After a CA has expired, no pod
+  /// ends or starts before the pod network has the new one.
+  public List<List<PodInfo>> inOrder() {
+    Map<Boolean, List<PodInfo>> first =
+        evictable.stream().collect(Collectors.partitioningBy(pod -> ofNetwork.contains(pod.id())));
+    return List.of(first.getOrDefault(true, List.of()), first.getOrDefault(false, List.of()));
   }
 
   private static boolean mayGo(PodInfo pod, Set<String> degraded) {

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /// @param damaged files that a program is told to read, and that have no certificate
 /// @param started when the kubelet and the static pods began, by program, if they run
 /// @param unelected controllers that run without a lease
-/// @param mounts by the name of its manifest, the administrator's kubeconfig that a static pod has
+/// @param mounts by the name of its manifest, the administrator's kubeconfig or the API server's
+///   certificate that another static pod has
 /// @param skew its clock minus ours, in seconds
 /// @param hostname as leases name their holder
 /// @param kubelet its version; empty without one
@@ -77,6 +78,17 @@ public record HostCertificates(
         .filter(it -> it.equals(certificate) || certificate.use() == CertificateUse.ADMIN_COPY)
         .findFirst()
         .orElse(certificate);
+  }
+
+  /// Why a new key must not go into its key's file.
+  public Optional<String> sharesKey(HostCertificate certificate) {
+    return all.stream()
+        .filter(it ->
+            it.keyPath().equals(certificate.keyPath()) && !it.path().equals(certificate.path()))
+        .findFirst()
+        .map(other ->
+            "%s is the key of both %s and %s. Give each program's setting a copy of its own"
+                .formatted(certificate.keyPath(), certificate.path(), other.path()));
   }
 
   /// The CA that a rotation keeps under a name with this end.

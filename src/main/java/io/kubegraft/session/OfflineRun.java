@@ -14,6 +14,7 @@ import io.kubegraft.run.Event;
 import io.kubegraft.run.Lanes;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.view.cluster.Proof;
+import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -53,14 +54,17 @@ public record OfflineRun(
     RunFolder.tryOut(RunFolder.root(System.getenv()));
   }
 
+  /// @param browser closed before the run's folder: so it shows the run's end, too
   /// @return the exit code
-  public int carryOut(Confirmed confirmed) {
+  public int carryOut(Confirmed confirmed, Browser browser) {
     Path root = RunFolder.root(System.getenv());
     String who = CurrentUser.userAtMachine() + ", process " + ProcessHandle.current().pid();
     try (RecoveryLock _ = lock(root, who);
-        RecordedRun run = new RecordedRun(root, output, operator)) {
+        RecordedRun run = new RecordedRun(root, output, operator);
+        browser) {
       Plan plan = asItIsNow(confirmed);
       run.begin(confirmed.spec(), plan, confirmed.before());
+      browser.show(Routes.of(run.id()), output.people());
       Event.RunResult result;
       Optional<String> lost;
       try (LateLock lock =

@@ -120,8 +120,10 @@ abstract class CertificateStory {
     hosts.forEach(lab::on);
     lab.must(Lab.CONTROL_PLANE, "! pgrep -x kube-apiserver");
 
-    System.out.println(new Kubegraft(lab, here).run(certs("renew", "--yes")).mustBeOk());
+    String said = new Kubegraft(lab, here).run(certs("renew", "--web", "--yes")).mustBeOk();
 
+    System.out.println(said);
+    assertThat(said).contains("http://127.0.0.1:");
     assertWorks(lab);
     assertThat(pods).isNotEmpty();
     assertThat(lab.kubectl("get", "pods", "-A", "-lk8s-app", "-ojsonpath={..metadata.uid}"))

@@ -179,12 +179,12 @@ final class CaTurn {
           server.use() == CertificateUse.KUBELET_SERVING && rotation.what() == Rotated.CA;
       for (HostCertificate.Shown at :
           ours || kubelet ? server.shown() : List.<HostCertificate.Shown>of()) {
-        List<String> names = files.call("accepted_cas", List.of(at.address())).lines().toList();
-        if (!names.contains(stays)
-            && (names.contains(goes) || server.use() == CertificateUse.APISERVER)) {
+        List<X509Certificate> trusted = files.trustedAt(at.address(), List.of(kept, dropped));
+        if (!trusted.contains(kept)
+            && (trusted.contains(dropped) || server.use() == CertificateUse.APISERVER)) {
           return Optional.of("the server at " + at.address() + " does not trust " + stays);
         }
-        if (action.stage() == Stage.DROP && names.contains(goes) && !namesake) {
+        if (action.stage() == Stage.DROP && trusted.contains(dropped) && !namesake) {
           return Optional.of("the server at " + at.address() + " still trusts " + goes);
         }
       }

@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -99,18 +100,23 @@ record CertificateFiles(
       return new Made(folder, item.answer().get(), issuer(item, old, found).path());
     }
     List<X509Certificate> chain = CertificateProbe.chain(old.encoded());
+    worker()
+        .flatMap(worker ->
+            worker
+                .objection(old)
+                .or(() ->
+                    Optional.of("it has other groups than a node")
+                        .filter(_ ->
+                            item.use() != CertificateUse.KUBELET_SERVING
+                                && !Certificates.groups(chain.getFirst())
+                                    .equals(Set.of("system:nodes")))))
+        .ifPresent(why -> {
+          throw failure(item, why);
+        });
     Reissue reissue = newKey(folder, item, old, chain.getFirst());
     Optional<HostCertificate> ca = item.signer().map(_ -> issuer(item, old, found));
     Instant now = Instant.now();
     try {
-      Optional<TrustAction.Worker> worker = succession.flatMap(Succession::worker);
-      if (worker.isPresent() && !Reissue.isOfNode(chain.getFirst(), worker.get())) {
-        throw failure(
-            item,
-            "it is not a certificate of the node "
-                + worker.get().node()
-                + ", or it has a name of the API that the inventory does not give this host");
-      }
       List<X509Certificate> next = new ArrayList<>();
       next.add(
           reissue.signed(
@@ -147,7 +153,13 @@ record CertificateFiles(
         last,
         said.getFirst(),
         said.getLast(),
-        succession.map(Succession::dropped).stream().toList());
+        succession.map(Succession::dropped).stream().toList(),
+        // Its subject may be anybody's, so it must not log in.
+        worker().isPresent() && item.use() == CertificateUse.KUBELET_SERVING);
+  }
+
+  private Optional<TrustAction.Worker> worker() {
+    return succession.flatMap(Succession::worker);
   }
 
   private HostCertificate issuer(Item item, HostCertificate old, HostCertificates found) {

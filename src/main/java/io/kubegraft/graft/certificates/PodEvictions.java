@@ -27,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,15 +63,13 @@ final class PodEvictions implements Work {
       awaitRootCa(progress);
     }
     Optional<Instant> before = Optional.of(before());
-    ApiPods old = api.pods().asking(before);
-    evict(old.evictable(), old.left(), progress);
-    // A kubelet that has just restarted calls its pods not ready for a moment.
-    Set<String> passed = old.left().stream().map(PodInfo::id).collect(Collectors.toSet());
-    ApiPods rest = passed.isEmpty() ? ApiPods.NONE : api.pods().asking(before);
-    evict(
-        rest.evictable().stream().filter(pod -> passed.contains(pod.id())).toList(),
-        rest.left(),
-        progress);
+    // Twice: a kubelet that has just restarted calls its pods not ready for a moment.
+    ApiPods rest = api.pods().asking(before);
+    for (int look = 0; look < 2; look++) {
+      List<PodInfo> spared = rest.left();
+      rest.inOrder().forEach(pods -> evict(pods, spared, progress));
+      rest = spared.isEmpty() ? ApiPods.NONE : api.pods().asking(before);
+    }
     return "pods evicted: "
         + evicted.size()
         + (rest.left().isEmpty()
@@ -119,6 +118,9 @@ final class PodEvictions implements Work {
         .ifPresent(why -> {
           throw new StepException(why.code(), why.what(), why.next());
         });
+    if (pods.isEmpty()) {
+      return;
+    }
     Map<String, Long> spared =
         unready.stream().collect(Collectors.groupingBy(PodEvictions::owner, Collectors.counting()));
     long silent = api.nodes().all().stream().filter(node -> !node.ready().isHealthy()).count();
@@ -152,15 +154,23 @@ final class PodEvictions implements Work {
         + pod.owner().map(it -> it.kind() + "/" + it.name()).orElse(pod.name());
   }
 
-  /// One that a budget holds keeps no other waiting.
+  /// One that a budget holds keeps no other waiting. Of a namespace one goes at a time: there,
+  /// workloads may be each other's replicas, as Rook's OSDs are.
   private Optional<String> advance(List<Workload> left) {
     List<String> missing = new ArrayList<>();
-    long busy = left.stream().filter(it -> it.busy).count();
+    Set<String> busy =
+        left.stream()
+            .filter(it -> it.busy)
+            .map(it -> it.any.namespace())
+            .collect(Collectors.toCollection(HashSet::new));
     for (Workload workload : List.copyOf(left)) {
-      if (workload.busy || busy < AT_ONCE) {
-        busy -= workload.busy ? 1 : 0;
+      String namespace = workload.any.namespace();
+      if (workload.busy || (busy.size() < AT_ONCE && !busy.contains(namespace))) {
+        busy.remove(namespace);
         workload.advance().ifPresentOrElse(missing::add, () -> left.remove(workload));
-        busy += workload.busy ? 1 : 0;
+        if (workload.busy) {
+          busy.add(namespace);
+        }
       }
     }
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", missing));

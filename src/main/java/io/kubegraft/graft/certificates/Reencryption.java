@@ -67,7 +67,12 @@ record Reencryption(
       throw new StepException(
           Code.ROTATION,
           "etcd still has these under the key that goes:" + Many.lines(left),
-          Next.words("if the API no longer has them, delete them with etcdctl del").thenApply());
+          Next.words(
+                  "if their namespace is gone, create it again. If they are this cluster's, and its API no longer has them, delete them with etcdctl del")
+              .thenApply()
+              .then(
+                  Next.kubegraft("certs rotate encryption-key --back")
+                      .as("if they belong to another cluster that shares this etcd")));
     }
   }
 

@@ -1,9 +1,7 @@
 package io.kubegraft.graft.certificates;
 
 import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
-import io.kubegraft.plan.step.TrustAction;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -19,11 +17,11 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
@@ -39,7 +37,13 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 /// @param request the new public key, in base64
 /// @param proof a signature of that text by the old key, in base64
 /// @param before the CAs of which one may have signed the old one, beside the one that signs now
-record Reissue(X509Certificate old, String request, String proof, List<X509Certificate> before) {
+/// @param onlyServes whether the new one is for a server alone, whatever the old one was for
+record Reissue(
+    X509Certificate old,
+    String request,
+    String proof,
+    List<X509Certificate> before,
+    boolean onlyServes) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /// The options of `openssl genpkey` for a key like the old one.
@@ -82,22 +86,6 @@ record Reissue(X509Certificate old, String request, String proof, List<X509Certi
         : Optional.of("the host does not have the old certificate's key");
   }
 
-  /// The key of a CA that is replaced may be in anybody's hands, so its signature says little of a
-  /// worker's certificates: they must be that node's own, or serve under no name of the API.
-  static boolean isOfNode(X509Certificate old, TrustAction.Worker worker)
-      throws GeneralSecurityException {
-    boolean own =
-        CertificateProbe.name(old).equals("system:node:" + worker.node())
-            && Certificates.groups(old).equals(Set.of("system:nodes"));
-    boolean serves =
-        List.of(KeyPurposeId.id_kp_serverAuth.getId()).equals(old.getExtendedKeyUsage());
-    return (own || serves)
-        && Certificates.names(old).stream()
-            .filter(name ->
-                !name.equals(worker.node()) && !name.matches("localhost|127.0.0.1|(0:){7}1"))
-            .noneMatch(name -> name.contains("*") || worker.apiNames().contains(name));
-  }
-
   private boolean holdsOldKey() {
     try {
       Signature signature = Signature.getInstance(Elsewhere.algorithm(old.getPublicKey()));
@@ -138,6 +126,13 @@ record Reissue(X509Certificate old, String request, String proof, List<X509Certi
           next.addExtension(last.getExtension(id));
         }
       }
+    }
+    if (onlyServes) {
+      if (next.hasExtension(Extension.extendedKeyUsage)) {
+        next.removeExtension(Extension.extendedKeyUsage);
+      }
+      next.addExtension(
+          Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
     }
     next.addExtension(
         Extension.subjectKeyIdentifier,

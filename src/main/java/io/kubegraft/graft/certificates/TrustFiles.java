@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -70,6 +71,17 @@ record TrustFiles(Host host) {
                 Certificates.encoded(List.of(dropped))));
     client.ifPresent(it -> arguments.addAll(List.of(it.path(), it.keyPath())));
     call("sweep", arguments);
+  }
+
+  /// Those of these CAs that a server names in a handshake.
+  List<X509Certificate> trustedAt(String address, List<X509Certificate> cas) {
+    List<String> arguments = new ArrayList<>(List.of(address));
+    cas.forEach(ca -> arguments.add(Certificates.encoded(List.of(ca))));
+    List<String> answers = call("accepts", arguments).lines().toList();
+    return IntStream.range(0, cas.size())
+        .filter(n -> answers.get(n).equals("yes"))
+        .mapToObj(cas::get)
+        .toList();
   }
 
   /// Of those with this key in a PEM text, the one that lasts longest.

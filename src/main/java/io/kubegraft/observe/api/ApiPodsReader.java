@@ -6,9 +6,12 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.cluster.ApiPods;
+import io.kubegraft.cluster.PodInfo;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,23 +31,64 @@ final class ApiPodsReader {
         .forEach(bound::addAll);
     Pages.of(client.rbac().clusterRoleBindings(), it -> subjects(it, it.getSubjects()))
         .forEach(bound::addAll);
+    Set<String> onDelete = onDelete(client);
     return ApiPods.of(
         Pages.of(
                 client.pods().inAnyNamespace(),
                 pod ->
                     Optional.of(pod)
                         .filter(it -> asks(it, bound))
-                        .map(it -> seen(it, budgets, before)))
+                        .map(it -> seen(it, onDelete, budgets, before)))
             .stream()
             .flatMap(Optional::stream)
             .filter(it -> !it.pod().ended() && !it.pod().mirror())
             .toList());
   }
 
-  private static ApiPods.Seen seen(Pod pod, Budgets budgets, Optional<Instant> before) {
+  /// The UIDs of the workloads whose pods Kubernetes itself never replaces.
+  private static Set<String> onDelete(KubernetesClient client) {
+    Map<String, Optional<String>> strategies = new HashMap<>();
+    Pages.of(
+            client.apps().daemonSets().inAnyNamespace(),
+            it ->
+                Map.entry(
+                    it.getMetadata().getUid(),
+                    Optional.ofNullable(it.getSpec().getUpdateStrategy())
+                        .map(how -> how.getType())))
+        .forEach(it -> strategies.put(it.getKey(), it.getValue()));
+    Pages.of(
+            client.apps().statefulSets().inAnyNamespace(),
+            it ->
+                Map.entry(
+                    it.getMetadata().getUid(),
+                    Optional.ofNullable(it.getSpec().getUpdateStrategy())
+                        .map(how -> how.getType())))
+        .forEach(it -> strategies.put(it.getKey(), it.getValue()));
+    strategies.values().removeIf(type -> !type.equals(Optional.of("OnDelete")));
+    return strategies.keySet();
+  }
+
+  private static ApiPods.Kind kind(Pod pod, PodInfo info, Set<String> onDelete) {
+    if (FromApi.orEmpty(pod.getMetadata().getOwnerReferences()).stream()
+            .anyMatch(by -> onDelete.contains(by.getUid()))
+        || (info.isOfDaemonSet()
+            && FromApi.orEmpty(pod.getSpec().getVolumes()).stream()
+                .anyMatch(it ->
+                    it.getHostPath() != null && "/dev/fuse".equals(it.getHostPath().getPath())))) {
+      return ApiPods.Kind.BY_HAND;
+    }
+    return info.isOfDaemonSet() && Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
+        ? ApiPods.Kind.NETWORK
+        : ApiPods.Kind.ORDINARY;
+  }
+
+  private static ApiPods.Seen seen(
+      Pod pod, Set<String> onDelete, Budgets budgets, Optional<Instant> before) {
     Instant made = Instant.parse(pod.getMetadata().getCreationTimestamp());
+    PodInfo info = PodReader.pod(pod);
     return new ApiPods.Seen(
-        PodReader.pod(pod),
+        info,
+        kind(pod, info, onDelete),
         before.filter(made::isAfter).isEmpty(),
         pod.getMetadata().getDeletionTimestamp() != null,
         FromApi.isReady(pod),
@@ -68,14 +112,15 @@ final class ApiPodsReader {
         .toList();
   }
 
+  /// Not by a role of `system:authenticated`: Calico's operator gives one, and then every pod
+  /// would.
   private static boolean asks(Pod pod, Set<String> bound) {
     String namespace = pod.getMetadata().getNamespace();
     return FromApi.orEmpty(pod.getSpec().getVolumes()).stream().anyMatch(ApiPodsReader::hasToken)
         && Stream.of(
                 ACCOUNT + namespace + ":" + pod.getSpec().getServiceAccountName(),
                 ACCOUNTS + ":" + namespace,
-                ACCOUNTS,
-                "system:authenticated")
+                ACCOUNTS)
             .anyMatch(bound::contains);
   }
 

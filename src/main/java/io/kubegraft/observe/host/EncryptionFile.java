@@ -102,6 +102,12 @@ public final class EncryptionFile {
             throw new IllegalArgumentException(
                 "has a key whose name reads as a number or a date: put it in quotes");
           }
+          if (StaticPod.list(StaticPod.map(entry).get("providers")).stream()
+              .skip(1)
+              .anyMatch(later -> LOCAL.stream().anyMatch(StaticPod.map(later)::containsKey))) {
+            throw new IllegalArgumentException(
+                "has keys in a later provider, which would stay. Finish that change first: store all that is encrypted again, and take the provider out");
+          }
           writers.add(writer);
         }
       }

@@ -7,10 +7,13 @@ import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.plan.certificates.Revival;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.problem.Next;
+import io.kubegraft.run.RunFolder;
 import io.kubegraft.session.AgreedPlan;
+import io.kubegraft.session.Browser;
 import io.kubegraft.session.Consent;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.OfflineRun;
+import io.kubegraft.session.RunSettings;
 import io.kubegraft.view.plan.PlanJson;
 import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.run.Views;
@@ -30,10 +33,15 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
     return new Shown(plan, CertificateProbe.fingerprint(found));
   }
 
-  /// @param yes whether the operator has agreed beforehand
   /// @return the exit code
-  public int carryOut(boolean yes, Optional<AgreedPlan> agreed) {
+  public int carryOut(RunSettings settings, Optional<AgreedPlan> agreed) {
     OfflineRun.tryOutFolder();
+    try (Browser browser = settings.browser(RunFolder.root(System.getenv()))) {
+      return carryOut(settings.yes() || agreed.isPresent(), agreed, browser);
+    }
+  }
+
+  private int carryOut(boolean yes, Optional<AgreedPlan> agreed, Browser browser) {
     CertificateSurvey found = hosts.survey();
     Plan plan = planFor(found);
     agreed.ifPresent(saved -> saved.demand(plan, CertificateProbe.fingerprint(found)));
@@ -53,7 +61,8 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
             () -> planFor(hosts.survey()),
             found.controlPlanes(),
             Optional.empty(),
-            then(plan)));
+            then(plan)),
+        browser);
   }
 
   private Plan planFor(CertificateSurvey found) {

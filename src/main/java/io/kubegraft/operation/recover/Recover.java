@@ -6,6 +6,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.Browser;
 import io.kubegraft.session.Consoles;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.HostLogins;
@@ -122,7 +123,8 @@ public final class Recover {
                 () -> cluster.look().plan(),
                 servers(judged),
                 judged.outage().map(outage -> () -> Diagram.of(cluster.spec(), outage)),
-                judged.recovery().then()));
+                judged.recovery().then()),
+            Browser.notWanted());
   }
 
   private static List<String> servers(LostCluster.Judged judged) {

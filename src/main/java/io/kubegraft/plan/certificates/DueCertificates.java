@@ -203,6 +203,11 @@ final class DueCertificates {
               .as("put the key back that belongs to it"));
       return Optional.empty();
     }
+    Optional<String> shared = found.of(host).sharesKey(it);
+    if (shared.isPresent()) {
+      leaveOut(host, Code.CERTIFICATE_RENEWAL, shared.get(), Next.none());
+      return Optional.empty();
+    }
     if (ca.isEmpty()) {
       return Optional.of(new Item(it.use(), it.path(), Optional.empty(), wanted.daysOf(it, now)));
     }
@@ -313,6 +318,11 @@ final class DueCertificates {
               "Kubespray's next run makes etcd's certificates anew. With force_etcd_cert_refresh=false it may bring the old ones back, from the first etcd host"));
     } else if (ca.ends() < now + wanted.daysOf(it, now) * HostCertificate.DAY) {
       noteEnd(ca);
+    }
+    if (it.path().matches("/etc/(calico|cilium)/.*")) {
+      notes.add(
+          new Note(
+              "the pod network reads its certificate for etcd only at its start. Restart its pods afterwards, before the old one ends"));
     }
     if (it.use() == CertificateUse.APISERVER_KUBELET_CLIENT) {
       notes.add(

@@ -53,7 +53,7 @@ final class PodRestarts {
     if (!pods.left().isEmpty()) {
       notes.add(
           new Note(
-              "these pods ask the API and are not evicted: they or their StatefulSet are not ready, or a Job or an operator has made them. Restart them %s, by their operator or a drain of their node:"
+              "these pods ask the API and are not evicted: they or their StatefulSet are not ready, a Job or an operator has made them, their strategy is OnDelete, or they serve FUSE volumes. Restart them %s, by their operator or a drain of their node; delete a DaemonSet's pod while its node is drained:"
                   .formatted(when),
               PodInfo.workloads(pods.left())));
     }

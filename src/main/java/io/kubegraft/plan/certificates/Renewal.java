@@ -233,7 +233,15 @@ public final class Renewal {
           Optional.ofNullable(survey.hosts().get(host.name())).stream()
               .flatMap(has -> has.of(CertificateUse.APISERVER))
               .anyMatch(it -> !EtcdEndpoints.lacking(List.of(name), it.altNames()).isEmpty());
-      if (lacks) {
+      if (lacks && !signs(survey.of(host.name()))) {
+        due.refuse(
+            new Refusal(
+                Code.CERTIFICATE_RENEWAL,
+                "%s can't be added on %s: that host does not have the key of the CA"
+                    .formatted(name, host.name()),
+                Next.words(
+                    "have the API servers' certificates issued with this name where the CA is, and put them in place")));
+      } else if (lacks) {
         last =
             List.of(
                 steps
@@ -245,6 +253,12 @@ public final class Renewal {
                         last));
       }
     }
+  }
+
+  private static boolean signs(HostCertificates has) {
+    return has.signing(
+            has.of(CertificateUse.APISERVER).flatMap(it -> it.issuer().stream()).toList())
+        .isPresent();
   }
 
   private void configuration(List<String> names) {

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The CA of the cluster, of etcd, or of the front proxy.
@@ -90,6 +92,9 @@ final class RotatingCa implements Rotating {
       }
       if (!it.hasKey() && takesPart(host)) {
         return Optional.of(it.keyPath() + " does not have the key of " + it.path());
+      }
+      if (has.sharesKey(it).isPresent() && takesPart(host)) {
+        return has.sharesKey(it);
       }
     }
     return Optional.ofNullable(has.trust().obstacles().get(rotation.what()))
@@ -230,20 +235,50 @@ final class RotatingCa implements Rotating {
     return notes;
   }
 
+  private List<Note> ofEtcdsClients() {
+    List<String> others =
+        survey.hosts().keySet().stream().filter(host -> !takesPart(host)).toList();
+    List<String> workers =
+        others.stream().filter(host -> !change.toReplace(survey.of(host)).isEmpty()).toList();
+    List<Note> notes = new ArrayList<>();
+    notes.add(
+        new Note(
+            "after --finish etcd accepts only certificates of %s. Before that, give new ones to whatever else asks etcd, such as backups and monitoring"
+                    .formatted(rotation.keptInWords())
+                + (workers.isEmpty()
+                    ? ""
+                    : ". Those that Kubespray has put on workers, in case the pod network asks etcd, stay as they are: "
+                        + Many.names(workers))));
+    List<String> roots =
+        others.stream()
+            .flatMap(host ->
+                survey
+                    .of(host)
+                    .trust()
+                    .with(List.of(change.dropped()))
+                    .filter(HostTrust.Place::isOfTheSystem)
+                    .map(place -> place.path() + " on " + host))
+            .toList();
+    if (!roots.isEmpty()) {
+      notes.add(
+          new Note(
+              "these workers go on trusting %s for every site and registry. On each, delete the file, run update-ca-certificates (Red Hat: update-ca-trust), and restart containerd:"
+                  .formatted(rotation.droppedInWords()),
+              roots));
+    }
+    if (core.stream()
+        .flatMap(host -> survey.of(host).all().stream())
+        .anyMatch(RenewalRequest::isOfKubespraysEtcd)) {
+      notes.add(
+          new Note(
+              "--finish deletes Kubespray's copies of other hosts' certificates. Its first run afterwards makes them anew, and must have no --limit"));
+    }
+    return notes;
+  }
+
   private List<Note> ofClients() {
     if (isEtcds()) {
-      List<String> workers =
-          survey.hosts().keySet().stream()
-              .filter(host -> !takesPart(host) && !change.toReplace(survey.of(host)).isEmpty())
-              .toList();
-      return List.of(
-          new Note(
-              "after --finish etcd accepts only certificates of %s. Before that, give new ones to whatever else asks etcd, such as backups and monitoring"
-                      .formatted(rotation.keptInWords())
-                  + (workers.isEmpty()
-                      ? ""
-                      : ". Those that Kubespray has put on workers, in case the pod network asks etcd, stay as they are: "
-                          + Many.names(workers))));
+      return ofEtcdsClients();
     }
     if (isFrontProxys()) {
       return List.of(
@@ -272,9 +307,17 @@ final class RotatingCa implements Rotating {
           has.all().stream()
               .filter(it -> it.isOfAUser() && it.issuer().equals(Optional.of(change.dropped())))
               .forEach(it -> copies.add(it.path() + " on " + host));
-          has.mounts().keySet().stream()
-              .filter(pod -> !pod.equals("kube-vip"))
-              .forEach(pod -> copies.add("the static pod " + pod + " on " + host));
+          new TreeMap<>(has.mounts())
+              .forEach((pod, path) -> {
+                if (!path.endsWith(".conf")) {
+                  notes.add(
+                      new Note(
+                          "the static pod %s on %s has read %s, which --finish replaces. Restart it afterwards"
+                              .formatted(pod, host, path)));
+                } else if (!pod.equals("kube-vip")) {
+                  copies.add("the static pod " + pod + " on " + host);
+                }
+              });
         });
     if (!copies.isEmpty()) {
       notes.add(

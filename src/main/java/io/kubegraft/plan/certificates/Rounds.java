@@ -1,6 +1,7 @@
 package io.kubegraft.plan.certificates;
 
 import io.kubegraft.cluster.ApiPods;
+import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
@@ -38,6 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Replaces a CA or a key, stage by stage. A gate stands before each stage, and waits for all of
 /// the one before. Control planes and etcd hosts go one after the other, then workers side by side.
@@ -172,7 +174,7 @@ public final class Rounds {
   }
 
   private Plan plan() {
-    List<String> obstacles = rotating.obstacles();
+    List<String> obstacles = Stream.concat(rotating.obstacles().stream(), ofWorkers()).toList();
     if (!obstacles.isEmpty()) {
       return Plan.refused(
           new Refusal(
@@ -221,6 +223,26 @@ public final class Rounds {
       end();
     }
     return done();
+  }
+
+  /// Before the first step, not in round 2.
+  private Stream<String> ofWorkers() {
+    if (wanted.what() != Rotated.CA) {
+      return Stream.empty();
+    }
+    CaChange change =
+        CaChange.among(
+            rotation,
+            survey.hosts().keySet().stream().filter(admission::isCore).map(survey::of).toList());
+    return survey.hosts().keySet().stream()
+        .filter(host -> !admission.isCore(host) && takesPart(host))
+        .flatMap(host ->
+            change.toReplace(survey.of(host)).stream()
+                .filter(it ->
+                    it.use() == CertificateUse.KUBELET_CLIENT
+                        || it.use() == CertificateUse.KUBELET_SERVING)
+                .flatMap(it -> worker(spec.host(host).orElseThrow()).objection(it).stream())
+                .map(why -> "%s: %s. Replace it, or go on by --without %1$s".formatted(host, why)));
   }
 
   /// A snapshot of etcd brings back the ConfigMap of a rotation that the hosts have finished.

@@ -57,6 +57,11 @@ install_pair() {
     cp "$1/new.crt" "$1/file"
   fi
   if [ ! -e "$2$aside" ]; then
+    # Else the key that another certificate has just got would be kept as the old one.
+    if [ "$3" != "$2" ] && [ "$(public_of <"$3")" != "$(certified "$4")" ]; then
+      echo "$3 has changed meanwhile, or is the key of another certificate, too" >&2
+      exit 1
+    fi
     [ "$3" = "$2" ] || keep "$3"
     keep "$2"
   elif [ "$3" != "$2" ]; then

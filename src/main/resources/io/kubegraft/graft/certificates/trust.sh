@@ -79,10 +79,15 @@ sweep() {
   done
 }
 
-# accepted_cas ADDRESS: the names of the CAs whose clients that server asks for.
-accepted_cas() {
-  timeout 10 openssl s_client -connect "$1" </dev/null 2>/dev/null |
-    sed -n -e '/^Acceptable client certificate CA names/,/^---/!d' -e 's/.*CN *= *\([^,/]*\).*/\1/p'
+# accepts ADDRESS CA…: for each CA, in base64, a line that says whether that server asks for its clients. Each version
+# of openssl writes a name in its own way, and in the same way in both places.
+accepts() {
+  names=$(timeout 10 openssl s_client -connect "$1" </dev/null 2>/dev/null | sed '/^Acceptable client certificate CA names/,/^---/!d')
+  shift
+  for ca; do
+    name=$(echo "$ca" | base64 -d | openssl x509 -noout -subject | sed 's/^subject= *//' | grep .)
+    if printf '%s\n' "$names" | grep -qxF -e "$name"; then echo yes; else echo no; fi
+  done
 }
 
 mark() {

@@ -68,6 +68,9 @@ named_in() (
   case $file in '' | /*) echo "$file" ;; *) echo "${1%/*}/$file" ;; esac
 )
 
+# field NAME: its last value in the YAML or JSON on standard input.
+field() { sed 's/#.*//' | tr -d "\"'\r" | tr ',{}' '\n' | sed -n "s/^[[:space:]]*$1 *: *\([^ ]*\).*/\1/p" | tail -n 1; }
+
 # shows FILE ADDRESS [NAME]
 shows() {
   wanted "$1" || return 0
@@ -97,16 +100,24 @@ END
   shows '' "$address" apiserver-loopback-client
   for name in admin super-admin; do kubeconfig $name /etc/kubernetes/$name.conf; done
   for name in controller-manager scheduler; do
-    file=$(pod_flag kube-$name kubeconfig)
-    kubeconfig $name "$file"
+    # A scheduler may have a file of settings in the place of flags.
+    config=$(pod_flag kube-$name config)
+    [ -f "$config" ] || config=/dev/null
+    for file in "$(field kubeconfig <"$config")" "$(pod_flag kube-$name kubeconfig)" /etc/kubernetes/$name.conf; do
+      [ ! -f "$file" ] || break
+    done
+    [ ! -e /etc/kubernetes/manifests/kube-$name.yaml ] || kubeconfig $name "$file"
     wanted kube-$name || continue
     started kube-$name "$(pod_processes kube-$name | head -n 1)"
-    [ "$(pod_flag kube-$name leader-elect)" != false ] || fact unelected kube-$name
+    elected=$(pod_flag kube-$name leader-elect)
+    case ${elected:-$(field leaderElect <"$config")} in [fF]* | 0) fact unelected kube-$name ;; esac
   done
   # Such a pod has the file as it was when its container started.
   for manifest in /etc/kubernetes/manifests/*.y*ml; do
     file=$(sed -n "s#^[ -]*path: *[\"']\{0,1\}\(/etc/kubernetes/[a-z-]*admin\.conf\).*#\1#p" "$manifest" | head -n 1)
     name=${manifest##*/}
+    # Konnectivity's server shows the API server's certificate, and reads it once.
+    if [ -z "$file" ] && [ "$name" != kube-apiserver.yaml ] && grep -qsF -e "/${serving##*/}" "$manifest"; then file=$serving; fi
     [ -z "$file" ] || fact mounts "${name%.*}" "$file"
     if [ "${name%.*}" = kube-vip ] && wanted kube-vip; then started kube-vip "$(pod_processes kube-vip | head -n 1)"; fi
   done
@@ -151,14 +162,19 @@ of_etcd() {
   optional etcd-client "${file%/*}/healthcheck-client.crt" "${file%/*}/healthcheck-client.key"
 }
 
-# of_kubelet_told FLAG FIELD: the flag counts more than the configuration.
+# of_kubelet_told FLAG FIELD: the flag counts more than the configuration, and a drop-in more than the files before it.
 of_kubelet_told() (
   value=$(flag "$1")
-  [ -n "$value" ] || value=$(echo "$told" | sed -n "s/^ *$2 *: *[\"']\{0,1\}\([^\"' ]*\).*/\1/p" | head -n 1)
+  [ -n "$value" ] || value=$(echo "$configured" | field "$2")
   echo "$value"
 )
 of_node() {
   told=$(told)
+  folder=$(flag config-dir)
+  configured=$(
+    { kubelet_config && { [ ! -d "$folder" ] || find "$folder/" -name '*.conf' ! -type d | LC_ALL=C sort; }; } |
+      while read -r file; do cat "$file" 2>/dev/null && echo; done
+  )
   folder=$(flag cert-dir)
   [ -n "$folder" ] || folder=/var/lib/kubelet/pki
   ca "$(of_kubelet_told client-ca-file clientCAFile)"
@@ -202,6 +218,13 @@ if [ -e "$file.pem" ] && [ -r /etc/kubernetes/kubelet.conf ]; then
   ca /etc/ssl/etcd/ssl/ca.pem
   pair etcd-client "$file.pem" "$file-key.pem"
 fi
+# Its copies for Calico and Cilium are hard links: they would stay behind when the other name gets a new file.
+for folder in /etc/calico/certs /etc/cilium/certs; do
+  [ -e $folder/ca_cert.crt ] || continue
+  for file in $folder/ca_cert.crt /etc/kubernetes/ssl/etcd/ca.crt; do [ ! -e $file ] || ca $file; done
+  optional etcd-client $folder/cert.crt $folder/key.pem
+  optional etcd-client /etc/kubernetes/ssl/apiserver-etcd-client.crt /etc/kubernetes/ssl/apiserver-etcd-client.key
+done
 for file in /etc/calico/certs/ca_cert.crt /etc/cilium/certs/ca_cert.crt /etc/etcd-events.env; do
   [ ! -e $file ] || fact obstacle etcd-ca "$file belongs to a pod network or a second etcd that has this CA, too"
 done

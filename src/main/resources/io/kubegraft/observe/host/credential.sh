@@ -36,9 +36,12 @@ keys_in() (
 # public_of: of the PEM key on standard input, in base64. A key with a password has none.
 public_of() { openssl pkey -passin pass: -pubout 2>/dev/null | sed '/^-/d' | tr -d '\n'; }
 
+# certified CERTIFICATE: the same of a line of certificates_in.
+certified() { echo "$1" | base64 -d | openssl x509 -noout -pubkey | sed '/^-/d' | tr -d '\n'; }
+
 # key_of CERTIFICATE FILE: the line of keys_in that belongs to that line of certificates_in.
 key_of() (
-  wanted=$(echo "$1" | base64 -d | openssl x509 -noout -pubkey | sed '/^-/d' | tr -d '\n')
+  wanted=$(certified "$1")
   for line in $(keys_in "$2"); do
     if [ -n "$wanted" ] && [ "$(echo "$line" | base64 -d | public_of)" = "$wanted" ]; then echo "$line" && exit; fi
   done

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real scripts on real files. openssl judges what comes out.
@@ -199,6 +201,94 @@ class CertificateFilesTest {
         .isEqualTo(Map.of("kube-vip", "/etc/kubernetes/admin.conf"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --config=FILE      | clientConnection: {kubeconfig: "OWN"}   | own       | false
+          --config=FILE      | leaderElection: {leaderElect: false}    | scheduler | true
+          --config=/not/here | {}                                      | scheduler | false
+          --kubeconfig=OWN --leader-elect=False | {}                   | own       | true
+          """)
+  void aSchedulerIsFoundWithoutItsFlags(
+      String flags, String settings, String kubeconfig, boolean unelected) {
+    UnaryOperator<String> placed =
+        text ->
+            text.replace("FILE", worker.path("/etc/kubernetes/settings.yaml").toString())
+                .replace("OWN", worker.path("/etc/kubernetes/own.conf").toString());
+    worker.file("/etc/kubernetes/manifests/kube-apiserver.yaml", "- --secure-port=1\n");
+    worker.file("/etc/kubernetes/manifests/kube-scheduler.yaml", placed.apply(flags));
+    worker.file("/etc/kubernetes/settings.yaml", placed.apply(settings));
+    sh(
+        "for name in own scheduler; do echo client-certificate-data: $(base64 -w0 client.crt) >../$name.conf; done");
+
+    assertThat(found(CertificateUse.SCHEDULER).path())
+        .isEqualTo("/etc/kubernetes/" + kubeconfig + ".conf");
+    assertThat(CertificateProbe.read(worker).unelected().contains("kube-scheduler"))
+        .isEqualTo(unelected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"tlsCertFile: '%s' # ours\r\n", "{\"kind\":\"x\",\"tlsCertFile\":\"%s\"}"})
+  void theLastDropInSaysWhatAKubeletServes(String form) {
+    worker.file(
+        "/etc/kubernetes/kubelet.env",
+        "ARGS=--config-dir=" + worker.path("/etc/kubernetes/kubelet.d") + "\n");
+    worker.file("/etc/kubernetes/kubelet.d/10.conf", "tlsCertFile: /first");
+    worker.file(
+        "/etc/kubernetes/kubelet.d/20.conf", form.formatted(worker.path(PKI + "serving.crt")));
+
+    assertThat(found(KUBELET_SERVING).path()).isEqualTo(PKI + "serving.crt");
+  }
+
+  @Test
+  void anotherStaticPodWithTheApiServersCertificateIsSeen() {
+    String serving = worker.path(PKI + "serving.crt").toString();
+    worker.file(
+        "/etc/kubernetes/manifests/kube-apiserver.yaml",
+        "- --secure-port=1\n- --tls-cert-file=" + serving);
+    worker.file("/etc/kubernetes/manifests/konnectivity.yaml", "- --cluster-cert=" + serving);
+
+    assertThat(CertificateProbe.read(worker).mounts())
+        .isEqualTo(Map.of("konnectivity", PKI + "serving.crt"));
+  }
+
+  @Test
+  void aPodNetworksHardLinksAreRenewed() {
+    sh(
+        "to=/etc/calico/certs; mkdir -p $to; ln ca.crt $to/ca_cert.crt; ln serving.crt $to/cert.crt; cp serving.key $to/key.pem");
+
+    install(files(CertificateUse.ETCD_CLIENT, "/etc/calico/certs/cert.crt"));
+
+    assertRenewed("/etc/calico/certs/cert.crt", "/etc/calico/certs/key.pem");
+  }
+
+  @Test
+  void aKeyThatALinkGivesToTwoCertificatesIsNotLost() {
+    sh(
+        "to=/etc/calico/certs; mkdir -p $to; cp ca.crt $to/ca_cert.crt; ln -s %s $to/key.pem"
+            .formatted(SERVING_KEY));
+    worker.file(PKI + "signing.key", plane.text(PKI + "ca.key"));
+    sh(
+        "openssl req -x509 -key serving.key -subj /CN=second -CA ca.crt -CAkey signing.key -addext basicConstraints=CA:FALSE -out /etc/calico/certs/cert.crt");
+    List<Item> both =
+        Stream.of(
+                files(KUBELET_SERVING, SERVING),
+                files(CertificateUse.ETCD_CLIENT, "/etc/calico/certs/cert.crt"))
+            .map(it -> it.batch().items().getFirst())
+            .toList();
+    Work work =
+        CertificateRenewal.within(
+            Duration.ZERO, new CertificateFiles(_ -> plane, worker, new Batch(both, List.of())));
+
+    assertThatThrownBy(() -> work.act((_, _, _) -> {}))
+        .hasMessageContaining("the key of another certificate");
+
+    sh("cmp serving.crt %s; cmp serving.key %s".formatted(SERVING, SERVING_KEY));
+  }
+
   @Test
   void theCaMayBeAnyOneOfABundle() {
     sh("made other '%s'; cat other.crt ca.crt >both; mv both ca.crt".formatted(EC));
@@ -284,7 +374,8 @@ class CertificateFilesTest {
                     sh(
                         "printf %s | openssl dgst -sha256 -sign %s | base64 -w0"
                             .formatted(request, key)),
-                    List.of())
+                    List.of(),
+                    false)
                 .objection(CertificateProbe.chain(sh("base64 -w0 ca.crt")).getFirst());
 
     assertThat(signedBy.apply("serving.key")).isEmpty();

@@ -24,6 +24,7 @@ import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
 import io.kubegraft.remote.RemoteException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +45,7 @@ class TrustFilesTest {
   private static final String PKI = "/etc/kubernetes/pki/";
   private static final String KUBECONFIG = "/etc/kubernetes/kubelet.conf";
   private static final String CURRENT = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+  private static final String SERVING = "/var/lib/kubelet/pki/kubelet.crt";
   private static final Pair CA = new Pair("host", PKI + "ca.crt", PKI + "ca.key");
   private static final Work.Progress QUIET = (_, _, _) -> {};
 
@@ -94,15 +96,14 @@ class TrustFilesTest {
   }
 
   private void turn(Stage stage) {
+    turn(stage, CertificateUse.KUBELET_CLIENT, CURRENT);
+  }
+
+  private void turn(Stage stage, CertificateUse use, String path) {
     new NewKeys(host, host, new TrustAction.Keys(Rotated.CA, CA, CA), rotation).run();
     List<Item> items =
         stage == Stage.USE
-            ? List.of(
-                new Item(
-                    CertificateUse.KUBELET_CLIENT,
-                    CURRENT,
-                    Optional.of(new Signer("host", CA.key())),
-                    365))
+            ? List.of(new Item(use, path, Optional.of(new Signer("host", CA.key())), 365))
             : List.of();
     CaTurn turn =
         new CaTurn(
@@ -195,18 +196,58 @@ class TrustFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "/O=system:masters/O=system:nodes/CN=system:node:w",
-        "/O=system:nodes/CN=system:node:other",
-        "/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=IP:10.96.0.1",
-        "/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=DNS:*.default.svc"
-      })
-  void whatWasForgedWithTheOldKeyIsNotSignedByTheNewOne(String forged) {
+  @CsvSource({
+    "/O=system:masters/O=system:nodes/CN=system:node:w, other groups than a node",
+    "/O=system:nodes/CN=system:node:other, not a certificate of the node w"
+  })
+  void whatWasForgedWithTheOldKeyIsNotSignedByTheNewOne(String forged, String why) {
     sh("leaf " + forged);
 
-    assertThatThrownBy(() -> turn(Stage.USE))
-        .hasMessageContaining("not a certificate of the node w");
+    assertThatThrownBy(() -> turn(Stage.USE)).hasMessageContaining(why);
+  }
+
+  private void serving(String subject) {
+    sh(
+        "cp %1$s client.pem; leaf %2$s; cp client.pem %1$s; cp leaf.crt %3$s; cp leaf.key /var/lib/kubelet/pki/kubelet.key"
+            .formatted(CURRENT, subject, SERVING));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"IP:10.96.0.1", "DNS:*.default.svc"})
+  void noWorkerGetsANameOfTheApi(String name) {
+    serving("/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=" + name);
+
+    assertThatThrownBy(() -> turn(Stage.USE, CertificateUse.KUBELET_SERVING, SERVING))
+        .hasMessageContaining("which the API may have");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-addext extendedKeyUsage=serverAuth,clientAuth"})
+  void aServingCertificateThatSomebodyHasSignedByHandComesBackUnableToLogIn(String uses) {
+    serving("/O=system:masters/CN=w -addext subjectAltName=DNS:w " + uses);
+
+    turn(Stage.USE, CertificateUse.KUBELET_SERVING, SERVING);
+
+    sh("openssl verify -purpose sslserver -CAfile ca.crt.kubegraft-to-ca " + SERVING);
+    assertThat(
+            sh("openssl verify -purpose sslclient -CAfile ca.crt %s 2>&1 || :".formatted(SERVING)))
+        .contains("certificate purpose");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/CN=Acme, Inc. CA", "/CN=k8s\\/prod", "/O=Acme", "/CN=kubernetes-2"})
+  void aServerTellsWhomItTrustsWhateverTheCaIsCalled(String name) {
+    String address =
+        sh("""
+        $new -subj '%s' -keyout named.key -out named.crt 2>/dev/null
+        timeout 30 openssl s_server -www -naccept 1 -accept 127.0.0.1:0 -cert ca.crt -key ca.key -verify 1 -CAfile named.crt </dev/null >said 2>&1 &
+        for _ in $(seq 300); do sed -n 's/^ACCEPT //p' said 2>/dev/null | grep . && break; sleep 0.1; done
+        """
+                .formatted(name))
+            .strip();
+    List<X509Certificate> cas = CertificateProbe.chain(sh("cat named.crt ca.crt | base64 -w0"));
+
+    assertThat(new TrustFiles(host).trustedAt(address, cas)).containsExactly(cas.getFirst());
   }
 
   @ParameterizedTest

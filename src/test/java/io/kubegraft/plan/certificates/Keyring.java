@@ -58,6 +58,8 @@ public final class Keyring {
     public final Set<String> marks = new TreeSet<>();
 
     List<HostTrust.Place> otherKubeconfigs = List.of();
+    List<HostTrust.Place> otherPlaces = List.of();
+    String called = "";
 
     boolean isCore() {
       return plane || member;
@@ -96,6 +98,7 @@ public final class Keyring {
 
   public void add(String name, boolean node, boolean plane, boolean member) {
     OnHost host = new OnHost();
+    host.called = name;
     host.node = node;
     host.plane = plane;
     host.member = member;
@@ -186,7 +189,7 @@ public final class Keyring {
               one(
                   use,
                   "/pki/" + use.id(),
-                  "system:node:" + name,
+                  "system:node:" + host.called,
                   issuer,
                   true,
                   rotated && host.unproven && issuer.equals(host.signs)));
@@ -196,7 +199,7 @@ public final class Keyring {
             ? List.of(
                 new HostTrust.Place(
                     CA, "", cas.stream().collect(Collectors.toMap(ca -> ca, _ -> Long.MAX_VALUE))))
-            : List.of();
+            : host.otherPlaces;
     return new HostCertificates(
         all,
         List.of(),

@@ -313,6 +313,26 @@ class RenewalTest {
   }
 
   @Test
+  void aNameIsRefusedWhereKubeadmHasNoKeyToSignWith() {
+    found.on(ONE).of(CA).hasKey = false;
+
+    Plans.assertRefused(
+        plan(new RenewalRequest(Optional.empty(), Optional.empty(), List.of("api.example.org"))),
+        "does not have the key of the CA");
+  }
+
+  @Test
+  void aKeyOfTwoCertificatesIsNotReplaced() {
+    found.on(TWO).of(APISERVER).keyPath = Optional.of("/pki/admin.key");
+
+    assertLeftOut(all(), TWO, "/pki/admin.key is the key of both");
+    assertThat(batch(all(), "renew/" + TWO).items())
+        .extracting(Item::use)
+        .isNotEmpty()
+        .doesNotContain(APISERVER, ADMIN);
+  }
+
+  @Test
   void applyRenewsAnExpiredKubeletBeforeItStartsIt() {
     found.on(WORKER).of(KUBELET_CLIENT).ends = NOW - 1;
     StepList steps = new StepList();

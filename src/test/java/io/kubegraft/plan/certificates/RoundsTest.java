@@ -1,5 +1,6 @@
 package io.kubegraft.plan.certificates;
 
+import static io.kubegraft.cluster.ApiPods.Kind.ORDINARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ApiPods;
@@ -249,6 +250,26 @@ class RoundsTest {
   }
 
   @Test
+  void aWorkerWithAnotherNodesCertificateIsRefusedBeforeTheFirstStep() {
+    keyring.on(WORKER).called = "other";
+
+    assertThat(refusal(plan()))
+        .contains("not a certificate of the node " + WORKER, "--without " + WORKER);
+    assertThat(plan(WORKER).steps()).isNotEmpty();
+  }
+
+  @Test
+  void aWorkerWhoseSystemTrustsEtcdsCaIsNamed() {
+    keyring = of(Rotated.ETCD_CA, "key");
+    assertThat(notes(plan())).doesNotContain("update-ca-certificates");
+    String file = "/usr/local/share/ca-certificates/etcd-ca.crt";
+    keyring.on(WORKER).otherPlaces =
+        List.of(new HostTrust.Place(file, "", Map.of("old", Long.MAX_VALUE)));
+
+    assertThat(notes(plan())).contains("update-ca-certificates", file + " on " + WORKER);
+  }
+
+  @Test
   void aCaWhoseKeyIsElsewhereIsNotOurs() {
     keyring.hosts.values().forEach(host -> host.signs = "");
 
@@ -279,7 +300,8 @@ class RoundsTest {
 
   @Test
   void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
-    keyring.pods = ApiPods.of(List.of(new ApiPods.Seen(pod(""), true, false, true, List.of())));
+    keyring.pods =
+        ApiPods.of(List.of(new ApiPods.Seen(pod(""), ORDINARY, true, false, true, List.of())));
 
     assertThat(refusal(plan())).contains("a/one", "--force");
   }
@@ -299,9 +321,10 @@ class RoundsTest {
     keyring.pods =
         ApiPods.of(
             List.of(
-                new ApiPods.Seen(pod(kind), true, false, true, List.of("a/budget")),
+                new ApiPods.Seen(pod(kind), ORDINARY, true, false, true, List.of("a/budget")),
                 new ApiPods.Seen(
                     pod(kind),
+                    ORDINARY,
                     !unready.equals("new"),
                     unready.equals("ending"),
                     false,

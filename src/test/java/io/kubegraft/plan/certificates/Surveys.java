@@ -50,6 +50,7 @@ public final class Surveys {
   public static final class One {
     public final CertificateUse use;
     public String path;
+    public Optional<String> keyPath = Optional.empty();
     public String name = "it";
     public String serial = "1f";
     public long begins = NOW - 265 * DAY;
@@ -71,7 +72,7 @@ public final class Surveys {
       return new HostCertificate(
           use,
           path,
-          path + ".key",
+          keyPath.orElse(path + ".key"),
           "",
           name,
           List.of("kubernetes"),
