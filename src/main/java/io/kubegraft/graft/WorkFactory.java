@@ -178,8 +178,7 @@ public final class WorkFactory {
                       host,
                       () ->
                           HealthGate.ofAll(
-                              new LiveControlPlanes(cluster, down),
-                              "around a restart on " + host.name()),
+                              new LiveControlPlanes(cluster, down), "around a restart"),
                       new MemberReload(host, cluster.etcd())::restart))
               .workFor(trust);
       case RemovalAction removal -> removalWork(host, removal);

@@ -130,6 +130,26 @@ abstract class CertificateStory {
         .isEqualTo(pods);
   }
 
+  /// That one can't be made to end sooner, so the command looks four years ahead.
+  @Test
+  @Order(6)
+  void anApiServerRestartsForTheCertificateInItsMemory(Lab lab) {
+    String inMemory =
+        "openssl s_client -connect 127.0.0.1:6443 -servername apiserver-loopback-client </dev/null 2>/dev/null | openssl x509 -noout -subject -serial";
+    String before = lab.must(Lab.CONTROL_PLANE, inMemory);
+
+    String said =
+        new Kubegraft(lab, here)
+            .run(certs("renew", "--expiring=4y", "--valid-for=4y", "--yes"))
+            .mustBeOk();
+
+    System.out.println(said);
+    assertThat(lab.must(Lab.CONTROL_PLANE, inMemory))
+        .contains("apiserver-loopback-client")
+        .isNotEqualTo(before);
+    assertWorks(lab);
+  }
+
   private String[] certs(String... words) {
     return Stream.of(Stream.of("certs"), Stream.of(words), Stream.of("-i", inventory()))
         .flatMap(all -> all)

@@ -10,22 +10,17 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.RefusedEviction;
 import io.kubegraft.observe.api.Rotations;
 import io.kubegraft.observe.api.Workloads;
-import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.node.Evictions;
-import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.view.run.Progress;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Restarts the pods that ask the API, by the eviction API. Of one workload the next pod goes when
@@ -43,7 +37,6 @@ import java.util.stream.Collectors;
 final class PodEvictions implements Work {
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final Duration PUBLISHED = Duration.ofMinutes(3);
   private static final int AT_ONCE = 5;
 
   private final KubeApi api;
@@ -59,9 +52,7 @@ final class PodEvictions implements Work {
 
   @Override
   public String act(Progress progress) {
-    if (!action.rootCa().isEmpty()) {
-      awaitRootCa(progress);
-    }
+    new RootCa(api.configMaps(), host, action.rootCa()).await(progress);
     Optional<Instant> before = Optional.of(before());
     // Twice: a kubelet that has just restarted calls its pods not ready for a moment.
     ApiPods rest = api.pods().asking(before);
@@ -78,26 +69,6 @@ final class PodEvictions implements Work {
                 + Step.NOTE
                 + "restart these pods yourself: "
                 + String.join(", ", PodInfo.workloads(rest.left())));
-  }
-
-  private void awaitRootCa(Progress progress) {
-    Set<X509Certificate> wanted =
-        Set.copyOf(CertificateProbe.chain(new TrustFiles(host).encoded(action.rootCa())));
-    Predicate<String> other =
-        pem ->
-            !wanted.equals(
-                Set.copyOf(
-                    CertificateProbe.chain(
-                        Base64.getEncoder().encodeToString(pem.getBytes(StandardCharsets.UTF_8)))));
-    new Waiting(PUBLISHED, PAUSE, progress)
-        .until(
-            () ->
-                Optional.of(api.configMaps().namespacesWithRootCa(other))
-                    .filter(left -> !left.isEmpty())
-                    .map(left ->
-                        "ConfigMap kube-root-ca.crt is still as it was in " + Many.names(left)),
-            Code.ROTATION,
-            Next.kubectl("-n kube-system logs -l component=kube-controller-manager").thenApply());
   }
 
   /// A pod's time has whole seconds, and a kubelet hears of a ConfigMap a moment later.

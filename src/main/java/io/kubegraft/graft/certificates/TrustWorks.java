@@ -10,6 +10,7 @@ import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.api.ConfigMaps;
 import io.kubegraft.observe.api.Rotations;
 import io.kubegraft.observe.call.Kubeconfig;
+import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Code;
@@ -87,7 +88,7 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
       case TrustAction.Publish(String path, boolean frontProxy) ->
           checked(
               action,
-              _ -> publish(path, frontProxy),
+              progress -> publish(path, frontProxy, progress),
               () ->
                   frontProxy
                       || cluster
@@ -212,11 +213,14 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
     servers.of(readers, progress);
   }
 
-  private void publish(String path, boolean frontProxy) {
+  private void publish(String path, boolean frontProxy, Progress progress) {
     ConfigMaps maps = cluster.api().configMaps();
     maps.setClientCas(
         frontProxy ? "requestheader-client-ca-file" : "client-ca-file", files().text(path));
     if (!frontProxy) {
+      // A controller manager ends with the only API server, and the next one waits for its lease.
+      new RootCa(maps, host, CertificateProbe.read(host, List.of()).trust().rootCa())
+          .await(progress);
       cluster.api().rotations().delete(Rotations.EXTENSION);
       String cas = files().encoded(path);
       maps.changeClusterInfo(text -> Kubeconfig.trusting(text, cas));

@@ -256,9 +256,11 @@ public final class Renewal {
   }
 
   private static boolean signs(HostCertificates has) {
-    return has.signing(
-            has.of(CertificateUse.APISERVER).flatMap(it -> it.issuer().stream()).toList())
-        .isPresent();
+    return has.of(CertificateUse.APISERVER)
+        .flatMap(it -> has.issuerOf(it).stream())
+        .anyMatch(issuer ->
+            has.of(CertificateUse.CA)
+                .anyMatch(ca -> ca.hasKey() && ca.path().equals(issuer.path())));
   }
 
   private void configuration(List<String> names) {

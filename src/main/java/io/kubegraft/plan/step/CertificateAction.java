@@ -69,7 +69,8 @@ public sealed interface CertificateAction extends Action {
     public Disruption disruption(String host) {
       return restarts.isEmpty()
           ? Disruption.none()
-          : new Disruption.Restarts(String.join(" and ", restarts), host);
+          : new Disruption.Restarts(
+              String.join(", ", restarts).replaceFirst(", ([^,]+)$", " and $1"), host);
     }
 
     List<String> inWords() {
