@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /// their token, too.
 ///
 /// @param evictable those that kubegraft may evict
-/// @param ofNetwork the ids of those among them that other pods may need, to end and to start
+/// @param ofNetwork the ids of those, evictable or left, that other pods may need to end and start
 /// @param left to the operator
 /// @param closedBudgets names of those that cover an evictable pod, and allow no eviction now
 public record ApiPods(
@@ -20,18 +20,15 @@ public record ApiPods(
     List<String> closedBudgets) {
   public static final ApiPods NONE = of(List.of());
 
-  public enum Kind {
-    ORDINARY,
-    /// Of a DaemonSet in the host's network, as those of kube-proxy and of pod networks are.
-    NETWORK,
-    /// Its workload has the strategy OnDelete, or it serves FUSE volumes, which end with it.
-    BY_HAND
-  }
-
+  /// @param ofNetwork whether it is of a DaemonSet in the host's network, as those of kube-proxy
+  ///   and of pod networks are
+  /// @param byHand whether its workload has the strategy OnDelete, or it serves FUSE volumes, which
+  ///   end with it
   /// @param old whether it is from before the change
   public record Seen(
       PodInfo pod,
-      Kind kind,
+      boolean ofNetwork,
+      boolean byHand,
       boolean old,
       boolean ending,
       boolean ready,
@@ -51,14 +48,11 @@ public record ApiPods(
             .filter(it -> it.old() && !it.ending())
             .collect(
                 Collectors.partitioningBy(
-                    it -> it.ready() && it.kind() != Kind.BY_HAND && mayGo(it.pod(), degraded)));
+                    it -> it.ready() && !it.byHand() && mayGo(it.pod(), degraded)));
     List<Seen> evictable = due.getOrDefault(true, List.of());
     return new ApiPods(
         evictable.stream().map(Seen::pod).toList(),
-        evictable.stream()
-            .filter(it -> it.kind() == Kind.NETWORK)
-            .map(it -> it.pod().id())
-            .collect(Collectors.toSet()),
+        all.stream().filter(Seen::ofNetwork).map(it -> it.pod().id()).collect(Collectors.toSet()),
         due.getOrDefault(false, List.of()).stream().map(Seen::pod).toList(),
         evictable.stream().flatMap(it -> it.closedBudgets().stream()).distinct().sorted().toList());
   }

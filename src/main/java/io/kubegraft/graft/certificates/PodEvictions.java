@@ -54,13 +54,11 @@ final class PodEvictions implements Work {
   public String act(Progress progress) {
     new RootCa(api.configMaps(), host, action.rootCa()).await(progress);
     Optional<Instant> before = Optional.of(before());
-    // Twice: a kubelet that has just restarted calls its pods not ready for a moment.
-    ApiPods rest = api.pods().asking(before);
-    for (int look = 0; look < 2; look++) {
-      List<PodInfo> spared = rest.left();
-      rest.inOrder().forEach(pods -> evict(pods, spared, progress));
-      rest = spared.isEmpty() ? ApiPods.NONE : api.pods().asking(before);
-    }
+    ApiPods old = api.pods().asking(before);
+    old.inOrder().forEach(pods -> evict(pods, old.left(), progress));
+    // A kubelet that has just restarted calls its pods not ready for a moment.
+    ApiPods rest = old.left().isEmpty() ? ApiPods.NONE : api.pods().asking(before);
+    rest.inOrder().forEach(pods -> evict(pods, rest.left(), progress));
     return "pods evicted: "
         + evicted.size()
         + (rest.left().isEmpty()

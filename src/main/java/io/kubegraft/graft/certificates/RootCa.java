@@ -44,6 +44,8 @@ record RootCa(ConfigMaps maps, Host host, String path) {
                     .map(left ->
                         "ConfigMap kube-root-ca.crt is still as it was in " + Many.names(left)),
             Code.ROTATION,
-            Next.kubectl("-n kube-system logs -l component=kube-controller-manager").thenApply());
+            Next.kubectl("-n kube-system logs -l component=kube-controller-manager")
+                .then(Next.words("if one is immutable, delete it: Kubernetes makes it again"))
+                .thenApply());
   }
 }

@@ -218,12 +218,12 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
     maps.setClientCas(
         frontProxy ? "requestheader-client-ca-file" : "client-ca-file", files().text(path));
     if (!frontProxy) {
-      // A controller manager ends with the only API server, and the next one waits for its lease.
-      new RootCa(maps, host, CertificateProbe.read(host, List.of()).trust().rootCa())
-          .await(progress);
       cluster.api().rotations().delete(Rotations.EXTENSION);
       String cas = files().encoded(path);
       maps.changeClusterInfo(text -> Kubeconfig.trusting(text, cas));
+      // A controller manager ends with the only API server, and the next one waits for its lease.
+      new RootCa(maps, host, CertificateProbe.read(host, List.of()).trust().rootCa())
+          .await(progress);
     }
   }
 

@@ -68,18 +68,9 @@ final class ApiPodsReader {
     return strategies.keySet();
   }
 
-  private static ApiPods.Kind kind(Pod pod, PodInfo info, Set<String> onDelete) {
-    if (FromApi.orEmpty(pod.getMetadata().getOwnerReferences()).stream()
-            .anyMatch(by -> onDelete.contains(by.getUid()))
-        || (info.isOfDaemonSet()
-            && FromApi.orEmpty(pod.getSpec().getVolumes()).stream()
-                .anyMatch(it ->
-                    it.getHostPath() != null && "/dev/fuse".equals(it.getHostPath().getPath())))) {
-      return ApiPods.Kind.BY_HAND;
-    }
-    return info.isOfDaemonSet() && Boolean.TRUE.equals(pod.getSpec().getHostNetwork())
-        ? ApiPods.Kind.NETWORK
-        : ApiPods.Kind.ORDINARY;
+  private static boolean hasFuse(Pod pod) {
+    return FromApi.orEmpty(pod.getSpec().getVolumes()).stream()
+        .anyMatch(it -> it.getHostPath() != null && "/dev/fuse".equals(it.getHostPath().getPath()));
   }
 
   private static ApiPods.Seen seen(
@@ -88,7 +79,10 @@ final class ApiPodsReader {
     PodInfo info = PodReader.pod(pod);
     return new ApiPods.Seen(
         info,
-        kind(pod, info, onDelete),
+        info.isOfDaemonSet() && Boolean.TRUE.equals(pod.getSpec().getHostNetwork()),
+        (info.isOfDaemonSet() && hasFuse(pod))
+            || FromApi.orEmpty(pod.getMetadata().getOwnerReferences()).stream()
+                .anyMatch(by -> onDelete.contains(by.getUid())),
         before.filter(made::isAfter).isEmpty(),
         pod.getMetadata().getDeletionTimestamp() != null,
         FromApi.isReady(pod),

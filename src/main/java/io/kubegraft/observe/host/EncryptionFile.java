@@ -65,6 +65,12 @@ public final class EncryptionFile {
       throw new IllegalArgumentException(
           "has no key that encrypts: its first provider is identity");
     }
+    if (StaticPod.list(tree(text).get("resources")).stream()
+        .flatMap(entry -> StaticPod.list(StaticPod.map(entry).get("providers")).stream().skip(1))
+        .anyMatch(later -> LOCAL.stream().anyMatch(StaticPod.map(later)::containsKey))) {
+      throw new IllegalArgumentException(
+          "has keys in a later provider, which would stay. Finish that change first: store all that is encrypted again, and take the provider out");
+    }
     return new EncryptionFile(text);
   }
 
@@ -101,12 +107,6 @@ public final class EncryptionFile {
           if (writer.keys().stream().anyMatch(key -> !(key.get("name") instanceof String))) {
             throw new IllegalArgumentException(
                 "has a key whose name reads as a number or a date: put it in quotes");
-          }
-          if (StaticPod.list(StaticPod.map(entry).get("providers")).stream()
-              .skip(1)
-              .anyMatch(later -> LOCAL.stream().anyMatch(StaticPod.map(later)::containsKey))) {
-            throw new IllegalArgumentException(
-                "has keys in a later provider, which would stay. Finish that change first: store all that is encrypted again, and take the provider out");
           }
           writers.add(writer);
         }

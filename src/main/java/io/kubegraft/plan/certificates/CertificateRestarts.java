@@ -30,7 +30,7 @@ final class CertificateRestarts {
             use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
       restarts.add(Batch.KUBELET);
     }
-    return restarts;
+    return restarts.stream().distinct().toList();
   }
 
   /// What clients feel of these steps where no other server takes over.

@@ -225,6 +225,9 @@ public final class Extension {
               List.of(pods));
       PodRestarts.refusal(List.of(pods), published.pods(), eviction).ifPresent(due::refuse);
       PodRestarts.notes(published.pods(), "after this run").forEach(due::note);
+      if (isShorter(published.clusterInfo(), clusters.get(), survey.now())) {
+        PodRestarts.afterAnExpiry(published.pods()).ifPresent(due::note);
+      }
     }
     if (!steps.all().isEmpty()) {
       List<String> others =

@@ -60,6 +60,16 @@ final class PodRestarts {
     return notes;
   }
 
+  static Optional<Note> afterAnExpiry(ApiPods pods) {
+    return Optional.of(
+            pods.left().stream().filter(pod -> pods.ofNetwork().contains(pod.id())).toList())
+        .filter(left -> !left.isEmpty())
+        .map(left ->
+            new Note(
+                "no pod ends or starts while the pod network has the expired CA. If it is among these, delete its pods before you go on:",
+                PodInfo.workloads(left)));
+  }
+
   /// Before the first step, not in the middle of a rotation.
   static Optional<Refusal> refusal(List<Step> steps, ApiPods pods, Eviction eviction) {
     return steps.stream()

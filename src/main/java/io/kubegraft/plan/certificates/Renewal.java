@@ -257,10 +257,9 @@ public final class Renewal {
 
   private static boolean signs(HostCertificates has) {
     return has.of(CertificateUse.APISERVER)
-        .flatMap(it -> has.issuerOf(it).stream())
+        .flatMap(it -> it.issuer().stream())
         .anyMatch(issuer ->
-            has.of(CertificateUse.CA)
-                .anyMatch(ca -> ca.hasKey() && ca.path().equals(issuer.path())));
+            has.of(CertificateUse.CA).anyMatch(ca -> ca.hasKey() && ca.publicKey().equals(issuer)));
   }
 
   private void configuration(List<String> names) {

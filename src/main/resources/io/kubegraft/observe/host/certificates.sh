@@ -106,6 +106,7 @@ END
     for file in "$(field kubeconfig <"$config")" "$(pod_flag kube-$name kubeconfig)" /etc/kubernetes/$name.conf; do
       [ ! -f "$file" ] || break
     done
+    kubeconfig $name "$(pod_flag kube-$name authentication-kubeconfig)"
     [ ! -e /etc/kubernetes/manifests/kube-$name.yaml ] || kubeconfig $name "$file"
     wanted kube-$name || continue
     started kube-$name "$(pod_processes kube-$name | head -n 1)"
@@ -221,7 +222,7 @@ fi
 # Its copies for Calico and Cilium are hard links: they would stay behind when the other name gets a new file.
 for folder in /etc/calico/certs /etc/cilium/certs; do
   [ -e $folder/ca_cert.crt ] || continue
-  for file in $folder/ca_cert.crt /etc/kubernetes/ssl/etcd/ca.crt; do [ ! -e $file ] || ca $file; done
+  for file in $folder/ca_cert.crt /etc/kubernetes/ssl/etcd/ca.crt; do [ ! -e "$file" ] || ca "$file"; done
   optional etcd-client $folder/cert.crt $folder/key.pem
   optional etcd-client /etc/kubernetes/ssl/apiserver-etcd-client.crt /etc/kubernetes/ssl/apiserver-etcd-client.key
 done

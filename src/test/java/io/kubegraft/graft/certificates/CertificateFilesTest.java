@@ -208,6 +208,7 @@ class CertificateFilesTest {
           """
           --config=FILE      | clientConnection: {kubeconfig: "OWN"}   | own       | false
           --config=FILE      | leaderElection: {leaderElect: false}    | scheduler | true
+          --config=FILE --authentication-kubeconfig=OWN | {} | own | false
           --config=/not/here | {}                                      | scheduler | false
           --kubeconfig=OWN --leader-elect=False | {}                   | own       | true
           """)

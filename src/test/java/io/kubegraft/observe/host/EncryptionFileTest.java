@@ -111,6 +111,7 @@ class EncryptionFileTest {
           resources: [{providers: [{aescbc: {secret: T0xE}}]}]              | without keys
           resources: [{providers: [{aescbc: {keys: [{name: 2024-01-15}]}}]}] | in quotes
           resources: [{providers: [{aesgcm: {keys: [{name: a}]}}, {aescbc: {}}]}] | later provider
+          resources: [{providers: [{aesgcm: {keys: [{name: a}]}}]}, {providers: [{identity: {}}, {aesgcm: {}}]}] | later provider
           resources: [{secret: T0xE                                         | not one document
           """)
   void whatCannotBeRotatedIsSaidWithoutAKey(String text, String why) {

@@ -351,6 +351,10 @@ class RenewalTest {
   }
 
   private Plan extended(long days, long clusterInfoEnds) {
+    return extended(days, clusterInfoEnds, ApiPods.NONE);
+  }
+
+  private Plan extended(long days, long clusterInfoEnds, ApiPods pods) {
     return Renewal.plan(
         spec,
         new Renewal.Found(
@@ -359,7 +363,7 @@ class RenewalTest {
             Set.of(),
             Optional.of(
                 new Extension.Published(
-                    new HostTrust.Place("", "", Map.of("ca", clusterInfoEnds)), ApiPods.NONE)),
+                    new HostTrust.Place("", "", Map.of("ca", clusterInfoEnds)), pods)),
             Map.of()),
         new RenewalRequest(
             Optional.empty(),
@@ -367,6 +371,21 @@ class RenewalTest {
             List.of(),
             Optional.of(new RenewalRequest.LongerCas(days, new Eviction(false, false, 300))),
             Optional.empty()));
+  }
+
+  @Test
+  void afterAnExpiryAPodNetworkThatIsLeftToTheOperatorMustGoFirst() {
+    ApiPods pods =
+        ApiPods.of(
+            List.of(
+                new ApiPods.Seen(
+                    RoundsTest.pod("DaemonSet"), true, true, true, false, true, List.of())));
+
+    assertThat(extended(7300, NOW - 1, pods).notes())
+        .anyMatch(
+            note -> note.sentence().contains("before you go on") && note.lines().contains("a/db"));
+    assertThat(extended(7300, NOW + DAY, pods).notes())
+        .noneMatch(note -> note.sentence().contains("before you go on"));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.certificates;
 
-import static io.kubegraft.cluster.ApiPods.Kind.ORDINARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ApiPods;
@@ -277,7 +276,7 @@ class RoundsTest {
   }
 
   /// @param kind of its owner; empty for none
-  private static PodInfo pod(String kind) {
+  static PodInfo pod(String kind) {
     return new PodInfo(
         "a",
         "one",
@@ -301,7 +300,7 @@ class RoundsTest {
   @Test
   void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
     keyring.pods =
-        ApiPods.of(List.of(new ApiPods.Seen(pod(""), ORDINARY, true, false, true, List.of())));
+        ApiPods.of(List.of(new ApiPods.Seen(pod(""), false, false, true, false, true, List.of())));
 
     assertThat(refusal(plan())).contains("a/one", "--force");
   }
@@ -321,10 +320,11 @@ class RoundsTest {
     keyring.pods =
         ApiPods.of(
             List.of(
-                new ApiPods.Seen(pod(kind), ORDINARY, true, false, true, List.of("a/budget")),
+                new ApiPods.Seen(pod(kind), false, false, true, false, true, List.of("a/budget")),
                 new ApiPods.Seen(
                     pod(kind),
-                    ORDINARY,
+                    false,
+                    false,
                     !unready.equals("new"),
                     unready.equals("ending"),
                     false,
