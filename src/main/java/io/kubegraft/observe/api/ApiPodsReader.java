@@ -1,19 +1,21 @@
 package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Listable;
 import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.PodInfo;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,25 +49,28 @@ final class ApiPodsReader {
 
   /// The UIDs of the workloads whose pods Kubernetes itself never replaces.
   private static Set<String> onDelete(KubernetesClient client) {
-    Map<String, Optional<String>> strategies = new HashMap<>();
-    Pages.of(
-            client.apps().daemonSets().inAnyNamespace(),
-            it ->
-                Map.entry(
-                    it.getMetadata().getUid(),
+    return Stream.concat(
+            withOnDelete(
+                client.apps().daemonSets().inAnyNamespace(),
+                it ->
+                    Optional.ofNullable(it.getSpec().getUpdateStrategy())
+                        .map(how -> how.getType())),
+            withOnDelete(
+                client.apps().statefulSets().inAnyNamespace(),
+                it ->
                     Optional.ofNullable(it.getSpec().getUpdateStrategy())
                         .map(how -> how.getType())))
-        .forEach(it -> strategies.put(it.getKey(), it.getValue()));
-    Pages.of(
-            client.apps().statefulSets().inAnyNamespace(),
-            it ->
-                Map.entry(
-                    it.getMetadata().getUid(),
-                    Optional.ofNullable(it.getSpec().getUpdateStrategy())
-                        .map(how -> how.getType())))
-        .forEach(it -> strategies.put(it.getKey(), it.getValue()));
-    strategies.values().removeIf(type -> !type.equals(Optional.of("OnDelete")));
-    return strategies.keySet();
+        .collect(Collectors.toSet());
+  }
+
+  private static <T extends HasMetadata, L extends KubernetesResourceList<T>>
+      Stream<String> withOnDelete(Listable<L> workloads, Function<T, Optional<String>> strategy) {
+    return Pages.of(
+            workloads,
+            (T it) ->
+                strategy.apply(it).filter("OnDelete"::equals).map(_ -> it.getMetadata().getUid()))
+        .stream()
+        .flatMap(Optional::stream);
   }
 
   private static boolean hasFuse(Pod pod) {
