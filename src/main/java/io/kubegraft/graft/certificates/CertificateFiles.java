@@ -100,19 +100,7 @@ record CertificateFiles(
       return new Made(folder, item.answer().get(), issuer(item, old, found).path());
     }
     List<X509Certificate> chain = CertificateProbe.chain(old.encoded());
-    worker()
-        .flatMap(worker ->
-            worker
-                .objection(old)
-                .or(() ->
-                    Optional.of("it has other groups than a node")
-                        .filter(_ ->
-                            item.use() != CertificateUse.KUBELET_SERVING
-                                && !Certificates.groups(chain.getFirst())
-                                    .equals(Set.of("system:nodes")))))
-        .ifPresent(why -> {
-          throw failure(item, why);
-        });
+    worker().ifPresent(worker -> demandOwn(worker, item, old, chain.getFirst()));
     Reissue reissue = newKey(folder, item, old, chain.getFirst());
     Optional<HostCertificate> ca = item.signer().map(_ -> issuer(item, old, found));
     Instant now = Instant.now();
@@ -130,6 +118,18 @@ record CertificateFiles(
       return new Made(folder, Certificates.encoded(next), ca.map(HostCertificate::path).orElse(""));
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw failure(item, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void demandOwn(
+      TrustAction.Worker worker, Item item, HostCertificate old, X509Certificate last) {
+    Optional<String> objection = worker.objection(old);
+    if (objection.isPresent()) {
+      throw failure(item, objection.get());
+    }
+    if (item.use() != CertificateUse.KUBELET_SERVING
+        && !Certificates.groups(last).equals(Set.of("system:nodes"))) {
+      throw failure(item, "it has other groups than a node");
     }
   }
 

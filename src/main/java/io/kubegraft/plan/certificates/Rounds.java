@@ -126,20 +126,14 @@ public final class Rounds {
             .orElse(Rotation.begun(wanted.what(), ""));
     this.rotating =
         wanted.what().isCa()
-            ? new RotatingCa(
-                survey,
-                rotation,
-                survey.hosts().keySet().stream().filter(admission::isCore).toList(),
-                coordinator,
-                found.secrets())
+            ? new RotatingCa(survey, rotation, core(), coordinator, found.secrets())
             : new RotatingKey(survey, rotation, found.keys(), found.secrets());
     List<String> unread =
         survey.unread().keySet().stream()
             .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
             .toList();
     this.apiNames =
-        survey.hosts().keySet().stream()
-            .filter(admission::isCore)
+        core().stream()
             .flatMap(host -> survey.of(host).of(CertificateUse.APISERVER))
             .flatMap(it -> it.altNames().stream())
             .distinct()
@@ -165,6 +159,11 @@ public final class Rounds {
           .with(new Note("no rotation of the " + wanted.what().inWords() + " is under way"));
     }
     return new Rounds(spec, found, wanted).plan();
+  }
+
+  /// The control planes and etcd hosts that were read.
+  private List<String> core() {
+    return survey.hosts().keySet().stream().filter(admission::isCore).toList();
   }
 
   /// After the end, only those that it has ended without.
@@ -230,10 +229,7 @@ public final class Rounds {
     if (wanted.what() != Rotated.CA) {
       return Stream.empty();
     }
-    CaChange change =
-        CaChange.among(
-            rotation,
-            survey.hosts().keySet().stream().filter(admission::isCore).map(survey::of).toList());
+    CaChange change = CaChange.among(rotation, core().stream().map(survey::of).toList());
     return survey.hosts().keySet().stream()
         .filter(host -> !admission.isCore(host) && takesPart(host))
         .flatMap(host ->
