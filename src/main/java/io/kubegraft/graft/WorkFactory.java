@@ -69,11 +69,11 @@ import io.kubegraft.graft.node.RuntimeStart;
 import io.kubegraft.graft.node.RuntimeUpgrade;
 import io.kubegraft.graft.node.ServiceStart;
 import io.kubegraft.graft.node.ServingCertificate;
-import io.kubegraft.graft.node.UpgradeCheck;
-import io.kubegraft.graft.node.UpgradeCordon;
-import io.kubegraft.graft.node.UpgradeDrain;
+import io.kubegraft.graft.node.TurnCheck;
+import io.kubegraft.graft.node.TurnCordon;
+import io.kubegraft.graft.node.TurnDrain;
+import io.kubegraft.graft.node.TurnUncordon;
 import io.kubegraft.graft.node.UpgradePause;
-import io.kubegraft.graft.node.UpgradeUncordon;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
@@ -91,6 +91,7 @@ import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
@@ -184,12 +185,24 @@ public final class WorkFactory {
       case RemovalAction removal -> removalWork(host, removal);
       case EtcdAction etcd -> etcdWork(host, etcd);
       case ControlPlaneAction controlPlane -> controlPlaneWork(host, controlPlane);
+      case TurnAction turn -> turnWork(host, turn);
       case UpgradeAction upgrade -> upgradeWork(host, upgrade);
     };
   }
 
   private TrialGate trial(Host host, String node, NodeTrial trial) {
     return TrialGate.of(probes, fleet, Probes.Party.of(node, host), trial);
+  }
+
+  private Work turnWork(Host host, TurnAction action) {
+    return switch (action) {
+      case TurnAction.Cordon cordon -> new TurnCordon(cluster.api(), cordon);
+      case TurnAction.Drain drain -> new TurnDrain(cluster.api(), drain);
+      case TurnAction.Check check -> new TurnCheck(check);
+      case TurnAction.Uncordon uncordon ->
+          new TurnUncordon(
+              cluster.api(), host, uncordon, trial(host, uncordon.nodeName(), uncordon.trial()));
+    };
   }
 
   private Work upgradeWork(Host host, UpgradeAction action) {
@@ -199,8 +212,7 @@ public final class WorkFactory {
           new ReleaseCopy(routes, fleet.host(release.donor()), host, release);
       case UpgradeAction.ControlPlane plane ->
           new ControlPlaneUpgrade(cluster.api(), new LiveControlPlanes(cluster, down), host, plane);
-      case UpgradeAction.Cordon cordon -> new UpgradeCordon(cluster.api(), cordon);
-      case UpgradeAction.Drain drain -> new UpgradeDrain(cluster.api(), drain);
+
       case UpgradeAction.Kubelet kubelet -> {
         KubeletGate gate =
             new KubeletGate(
@@ -214,13 +226,10 @@ public final class WorkFactory {
       case CompanionAction.Containerd containerd -> new RuntimeUpgrade(host, containerd);
       case CompanionAction.Runc runc -> new RuncUpgrade(host, runc);
       case CompanionAction.Dns dns -> new DnsUpgrade(cluster.api(), dns);
-      case UpgradeAction.Check check -> new UpgradeCheck(check);
+
       case UpgradeAction.Pull pull -> new PullTrial(cluster.api().trialPods(), pull);
       case UpgradeAction.Pause _ -> new UpgradePause();
       case UpgradeAction.Rollout rollout -> new KubeProxyRollout(cluster.api(), rollout);
-      case UpgradeAction.Uncordon uncordon ->
-          new UpgradeUncordon(
-              cluster.api(), host, uncordon, trial(host, uncordon.nodeName(), uncordon.trial()));
     };
   }
 

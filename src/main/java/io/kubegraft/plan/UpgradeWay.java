@@ -2,6 +2,7 @@ package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +31,7 @@ public record UpgradeWay(
         way.kubelets.put(step.host(), kubelet.version());
       } else if (step.action() instanceof CompanionAction action) {
         way.takes(action.companion().title(), action.to());
-      } else if (step.action() instanceof UpgradeAction.Drain) {
+      } else if (step.action() instanceof TurnAction.Drain) {
         way.drains.merge(step.host(), 1, Integer::sum);
       }
     }

@@ -4,7 +4,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,7 +19,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// `--until`: an upgrade begins nothing that is expected to end later.
+/// `--until`: a run begins nothing that is expected to end later.
 ///
 /// Steps that belong together begin only if all of them fit, with half as much time again: those of
 /// one node, of all members of etcd, of all control planes. If they take longer all the same, it
@@ -69,8 +69,8 @@ public final class TimeWindow implements Brake, Consumer<Event> {
   @Override
   public synchronized Optional<String> before(Step step) {
     Turn turn = Turn.of(step);
-    if (step.action() instanceof UpgradeAction.Check
-        || step.action() instanceof UpgradeAction.Uncordon
+    if (step.action() instanceof TurnAction.Check
+        || step.action() instanceof TurnAction.Uncordon
         || (begun.contains(turn) && step.part().phase().inTurn())) {
       return Optional.empty();
     }

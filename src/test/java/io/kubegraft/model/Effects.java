@@ -21,6 +21,7 @@ import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -113,6 +114,7 @@ final class Effects {
       case EtcdAction action -> ofEtcd(action);
       case ControlPlaneAction action -> ofControlPlane(action);
       case RemovalAction action -> ofRemoval(action);
+      case TurnAction action -> ofTurn(action);
       case UpgradeAction action -> ofUpgrade(action);
       case RecoveryAction action -> ofRecovery(action);
     };
@@ -325,6 +327,23 @@ final class Effects {
     host.kubeletRuns = host.serverRuns = false;
   }
 
+  private List<Runnable> ofTurn(TurnAction action) {
+    return switch (action) {
+      case TurnAction.Check check -> List.of(() -> cluster.checked = Optional.of(check.version()));
+      case TurnAction.Cordon cordon ->
+          List.of(() -> {
+            host.cordoned = true;
+            host.labels.put(TurnAction.LABEL, cordon.version());
+          });
+      case TurnAction.Drain _ -> List.of(this::drain);
+      case TurnAction.Uncordon _ ->
+          List.of(() -> {
+            host.cordoned = host.drained = false;
+            host.labels.remove(TurnAction.LABEL);
+          });
+    };
+  }
+
   private List<Runnable> ofUpgrade(UpgradeAction action) {
     return switch (action) {
       case UpgradeAction.SendRelease _,
@@ -334,8 +353,7 @@ final class Effects {
           CompanionAction.Runc _ ->
           List.of(Effects::nothing);
       case UpgradeAction.Rollout _ -> List.of(() -> cluster.rolling = false);
-      case UpgradeAction.Check check ->
-          List.of(() -> cluster.checked = Optional.of(check.version()));
+
       case CompanionAction.Dns dns -> List.of(() -> cluster.dns = dns.source());
       case UpgradeAction.EndV2 _ ->
           List.of(() -> {
@@ -360,12 +378,7 @@ final class Effects {
                   cluster.rolling = true;
                 }
               });
-      case UpgradeAction.Cordon _ ->
-          List.of(() -> {
-            host.cordoned = true;
-            host.labels.put(UpgradeAction.LABEL, "");
-          });
-      case UpgradeAction.Drain _ -> List.of(this::drain);
+
       case CompanionAction.Containerd runtime ->
           List.of(() -> {
             assertThat(host.drained).as("no pods run under the containerd that restarts").isTrue();
@@ -377,11 +390,6 @@ final class Effects {
                 .as("no pods run under a kubelet that changes its minor version")
                 .isTrue();
             host.kubelet = kubelet.version();
-          });
-      case UpgradeAction.Uncordon _ ->
-          List.of(() -> {
-            host.cordoned = host.drained = false;
-            host.labels.remove(UpgradeAction.LABEL);
           });
     };
   }

@@ -11,6 +11,7 @@ import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.release.Minor;
 import java.util.Comparator;
@@ -88,7 +89,7 @@ final class Laws {
     }
     if (cluster.checks
         && (step.action() instanceof UpgradeAction.SendRelease
-            || step.action() instanceof UpgradeAction.Cordon
+            || step.action() instanceof TurnAction.Cordon
             || step.action() instanceof UpgradeAction.Kubelet
             || step.action() instanceof CompanionAction.Member)) {
       assertThat(cluster.checked)

@@ -1,5 +1,6 @@
 package io.kubegraft.plan;
 
+import io.kubegraft.plan.step.Action;
 import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static io.kubegraft.plan.UpgradeWorld.pod;
@@ -12,6 +13,7 @@ import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeTest {
   private final UpgradeWorld world = new UpgradeWorld("v1.35.4").has("v1.36.3");
 
-  private static List<String> ids(Plan plan, Class<? extends UpgradeAction> kind) {
+  private static List<String> ids(Plan plan, Class<? extends Action> kind) {
     return plan.steps().stream()
         .filter(step -> kind.isInstance(step.action()))
         .map(Step::host)
@@ -92,7 +94,7 @@ class UpgradeTest {
     Plan plan = world.plan("1.35");
 
     assertThat(ids(plan, UpgradeAction.Kubelet.class)).hasSize(6);
-    assertThat(ids(plan, UpgradeAction.Drain.class)).isEmpty();
+    assertThat(ids(plan, TurnAction.Drain.class)).isEmpty();
   }
 
   @Test
@@ -102,7 +104,7 @@ class UpgradeTest {
     Plan plan = world.plan("1.36");
 
     assertThat(ids(plan, UpgradeAction.Kubelet.class)).contains("w-2");
-    assertThat(ids(plan, UpgradeAction.Uncordon.class)).doesNotContain("w-2");
+    assertThat(ids(plan, TurnAction.Uncordon.class)).doesNotContain("w-2");
   }
 
   @Test

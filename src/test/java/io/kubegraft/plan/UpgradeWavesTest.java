@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ class UpgradeWavesTest {
     world.atOnce = 5;
     return List.copyOf(
         world.plan("1.36").steps().stream()
-            .filter(step -> step.action() instanceof UpgradeAction.Cordon)
+            .filter(step -> step.action() instanceof TurnAction.Cordon)
             .collect(
                 Collectors.groupingBy(
                     Step::after,

@@ -13,7 +13,7 @@ import io.kubegraft.cluster.RunningVersions;
 import io.kubegraft.cluster.Surroundings;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.step.Eviction;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.upgrade.Losses;
 import io.kubegraft.plan.upgrade.Upgrade;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
@@ -266,7 +266,7 @@ public final class UpgradeWorld {
         labels.put(Clusters.CONTROL_PLANE_LABEL, "");
       }
       if (marked.contains(name)) {
-        labels.put(UpgradeAction.LABEL, "");
+        labels.put(TurnAction.LABEL, "");
       }
       String ip = "10.200.70." + last++;
       Optional<Node> before = Optional.ofNullable(cluster.nodes.get(name));

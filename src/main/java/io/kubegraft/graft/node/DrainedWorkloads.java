@@ -6,7 +6,7 @@ import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.Workloads;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.time.Duration;
@@ -69,10 +69,10 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
                 .as("shows which are not ready")
                 .then(
                     Next.kubectl("annotate node " + node + " " + ANNOTATION + "-")
-                        .as("if the upgrade shall not wait for them"))
+                        .as("if the run shall not wait for them"))
                 .thenApply());
     api.nodes().unannotate(node, ANNOTATION);
-    api.nodes().unlabel(node, UpgradeAction.DRAINED);
+    api.nodes().unlabel(node, TurnAction.DRAINED);
   }
 
   private Optional<String> missing() {
@@ -93,7 +93,7 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
 
   /// Before another node is drained, whoever has drained those before it.
   void awaitAll(Work.Progress progress) {
-    for (Node drained : api.nodes().with(UpgradeAction.DRAINED)) {
+    for (Node drained : api.nodes().with(TurnAction.DRAINED)) {
       new DrainedWorkloads(api, drained.name(), limit).await(progress);
     }
   }
@@ -101,19 +101,19 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
   boolean isCordonedByUs() {
     return api.nodes()
         .named(node)
-        .filter(it -> it.labels().containsKey(UpgradeAction.LABEL))
+        .filter(it -> it.labels().containsKey(TurnAction.LABEL))
         .isPresent();
   }
 
   /// The node takes pods again, if we have cordoned it. Some pods can run on one node only, so of
   /// nodes that are away together the last one waits for the workloads of all.
   void endTurn(Work.Progress progress) {
-    api.nodes().label(node, Map.of(UpgradeAction.DRAINED, ""));
+    api.nodes().label(node, Map.of(TurnAction.DRAINED, ""));
     if (isCordonedByUs()) {
       api.pods().uncordon(node);
-      api.nodes().unlabel(node, UpgradeAction.LABEL);
+      api.nodes().unlabel(node, TurnAction.LABEL);
     }
-    if (api.nodes().with(UpgradeAction.LABEL).isEmpty()) {
+    if (api.nodes().with(TurnAction.LABEL).isEmpty()) {
       awaitAll(progress);
     }
   }

@@ -4,7 +4,7 @@ import io.kubegraft.observe.api.TrialPods;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class TrialAdmission {
     if (action instanceof Action.VerifyNode verify && verify.trial().wanted()) {
       return Stream.of(verify.nodeName());
     }
-    return action instanceof UpgradeAction.Uncordon uncordon && uncordon.trial().wanted()
+    return action instanceof TurnAction.Uncordon uncordon && uncordon.trial().wanted()
         ? Stream.of(uncordon.nodeName())
         : Stream.empty();
   }

@@ -24,7 +24,7 @@ import io.kubegraft.observe.host.MemberProbe;
 import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.upgrade.Losses;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
@@ -120,7 +120,7 @@ public final class UpgradeSurvey {
             .collect(Collectors.toSet());
     return state.etcd().health().isHealthy()
         && state.nodes().stream()
-            .filter(node -> node.controlPlane() || node.labels().containsKey(UpgradeAction.LABEL))
+            .filter(node -> node.controlPlane() || node.labels().containsKey(TurnAction.LABEL))
             .allMatch(node ->
                 node.ready().isHealthy()
                     && (!node.controlPlane()

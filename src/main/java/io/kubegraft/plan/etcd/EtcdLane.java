@@ -121,7 +121,7 @@ public final class EtcdLane {
       before.add(isBegun(graft) ? copied : preflight(steps, graft, voting, clients, copied));
       Optional.ofNullable(certificates.get(graft.name())).ifPresent(before::add);
     }
-    Step last = Backup.beforeAdding(steps.in(Phase.ETCD), spec, state, before).orElseThrow();
+    Step last = Snapshots.beforeAdding(steps.in(Phase.ETCD), spec, state, before).orElseThrow();
     before = List.of(last);
     for (Graft graft : grafts) {
       last = member(steps, graft, adding(graft, voting, clients), before);

@@ -52,7 +52,7 @@ public final class LeavingMembers {
     List<LeavingPath.Change> changes = path().changes();
     if (!changes.isEmpty()) {
       before =
-          Backup.add(
+          Snapshots.add(
                   steps.in(Phase.ETCD_REMOVAL),
                   beforeAndAfter.spec(),
                   beforeAndAfter.after(),

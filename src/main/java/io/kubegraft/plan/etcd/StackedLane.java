@@ -88,7 +88,7 @@ public final class StackedLane {
                   "finds problems before any member is added",
                   after));
     }
-    return Backup.beforeAdding(steps.in(Phase.ETCD), spec, state, before)
+    return Snapshots.beforeAdding(steps.in(Phase.ETCD), spec, state, before)
         .map(List::of)
         .orElse(before);
   }

@@ -4,8 +4,8 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived.OnHost;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.etcd.Backup;
 import io.kubegraft.plan.etcd.MemberNames;
+import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.HostReferences;
@@ -39,7 +39,7 @@ final class ReplacingGrowth {
             .findFirst();
     return misplaced
         .flatMap(old ->
-            Backup.add(
+            Snapshots.add(
                     new StepList().in(old.part().phase()),
                     change.spec(),
                     change.after(),

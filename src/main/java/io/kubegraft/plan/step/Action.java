@@ -41,6 +41,7 @@ public sealed interface Action
         RecoveryAction,
         RemovalAction,
         TrustAction,
+        TurnAction,
         UpgradeAction {
   Handling handling();
 

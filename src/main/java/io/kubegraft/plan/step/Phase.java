@@ -41,6 +41,7 @@ public enum Phase {
   CONTROL_PLANE_UPGRADE("Control planes to", false),
   DNS_UPGRADE("CoreDNS to", false),
   NODE_UPGRADE("Kubelets to", true),
+  REBOOT("Reboots", true),
   CORDON("Cordon", true),
   DRAIN("Drain", true),
   STAYING_API_SERVERS("API servers that stay", false),
@@ -83,6 +84,6 @@ public enum Phase {
 
   /// Whether its hosts take turns all the same: each gets all of its steps before the next one.
   public boolean inTurn() {
-    return this == NODE_UPGRADE;
+    return this == NODE_UPGRADE || this == REBOOT;
   }
 }

@@ -7,7 +7,6 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
-import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,17 +20,8 @@ public sealed interface UpgradeAction extends Action
         UpgradeAction.EndV2,
         UpgradeAction.ControlPlane,
         UpgradeAction.Rollout,
-        UpgradeAction.Cordon,
-        UpgradeAction.Drain,
         UpgradeAction.Kubelet,
-        UpgradeAction.Uncordon,
-        UpgradeAction.Check,
         UpgradeAction.Pause {
-  /// Label of a node that an upgrade has cordoned, and will uncordon.
-  String LABEL = "kubegraft.io/upgrading";
-
-  /// Label of a node whose turn is over, while the workloads that it had are waited for.
-  String DRAINED = "kubegraft.io/drained";
 
   /// To which version, such as `v1.36.3`.
   String version();
@@ -225,55 +215,6 @@ public sealed interface UpgradeAction extends Action
     }
   }
 
-  /// No new pod comes to a node until it is done.
-  record Cordon(String nodeName, String version) implements UpgradeAction {
-    @Override
-    public boolean takesTurn(boolean ofSameHost) {
-      return !ofSameHost;
-    }
-
-    @Override
-    public Handling handling() {
-      return new Handling(
-              "cordon",
-              ALONE_IF_IT_DISRUPTS,
-              IF_IT_DISRUPTS_WITH_PATIENCE,
-              WITH_WATCH,
-              CHANGES_HOST)
-          .usually(1);
-    }
-
-    @Override
-    public String inWords() {
-      return "cordon the node until it is upgraded";
-    }
-  }
-
-  /// Its pods are evicted. The plan says which nodes are away together, so its lane is open.
-  record Drain(String nodeName, String version, Eviction eviction) implements UpgradeAction {
-    @Override
-    public boolean takesTurn(boolean ofSameHost) {
-      return !ofSameHost;
-    }
-
-    @Override
-    public Handling handling() {
-      return new Handling("drain", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
-          .usually(7);
-    }
-
-    /// A budget or a pod that never ends is its own node's matter.
-    @Override
-    public boolean setsAside(Code failure) {
-      return failure == Code.DRAIN;
-    }
-
-    @Override
-    public String inWords() {
-      return "drain the node (up to " + eviction.seconds() + " s)";
-    }
-  }
-
   /// Puts the new kubelet in the place of the old one, with the programs beside it.
   ///
   /// @param programs of the release that are replaced where the host has them
@@ -307,70 +248,6 @@ public sealed interface UpgradeAction extends Action
           + "restart the kubelet as "
           + version
           + "; the old one comes back if it does not start";
-    }
-  }
-
-  /// The node is proven, and takes pods again.
-  ///
-  /// @param broken DaemonSets whose pod is ready on no node
-  /// @param accepted those that the operator does not wait for
-  record Uncordon(
-      String nodeName, String version, List<String> broken, List<String> accepted, NodeTrial trial)
-      implements UpgradeAction {
-    public Uncordon {
-      broken = List.copyOf(broken);
-      accepted = List.copyOf(accepted);
-    }
-
-    @Override
-    public boolean takesTurn(boolean ofSameHost) {
-      return !ofSameHost;
-    }
-
-    @Override
-    public Handling handling() {
-      return new Handling(
-              "uncordon",
-              ALONE_IF_IT_DISRUPTS,
-              IF_IT_DISRUPTS_WITH_PATIENCE,
-              WITH_WATCH,
-              CHANGES_HOST)
-          .usually(2);
-    }
-
-    @Override
-    public String inWords() {
-      return "wait until the node and its DaemonSets' pods are Ready"
-          + trial.inWords()
-          + "; uncordon it; wait until the evicted workloads are as ready as before";
-    }
-  }
-
-  /// The operator's own check, run where kubegraft runs.
-  ///
-  /// @param version that the API servers run by then
-  /// @param nodes that have just been upgraded
-  record Check(String version, List<String> nodes, String command) implements UpgradeAction {
-    public Check {
-      nodes = List.copyOf(nodes);
-    }
-
-    /// One of the nodes may have been set aside.
-    @Override
-    public boolean takesTurn(boolean ofSameHost) {
-      return true;
-    }
-
-    @Override
-    public Handling handling() {
-      return new Handling(
-              "check", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
-          .usually(0);
-    }
-
-    @Override
-    public String inWords() {
-      return String.join(" ", "run here: " + command, version, String.join(" ", nodes)).strip();
     }
   }
 

@@ -4,6 +4,7 @@ import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.release.Version;
 import java.util.List;
@@ -35,7 +36,7 @@ record Checkpoints(StepList steps, UpgradeRequest wanted) {
                     .in(part.phase(), part.version())
                     .add(
                         host,
-                        new UpgradeAction.Check(version.toString(), nodes, command),
+                        new TurnAction.Check(version.toString(), nodes, command),
                         "you asked for it (--check)",
                         before)))
         .orElse(before);

@@ -4,7 +4,7 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
-import io.kubegraft.plan.etcd.Backup;
+import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Phase;
@@ -34,7 +34,7 @@ record CompanionSteps(
       boolean begun = round.members().size() < state.etcd().members().size();
       String why = "there is no way back once all members are new";
       last =
-          Backup.inUpgrade(section, spec, state, upgrade, begun, why, last)
+          Snapshots.inUpgrade(section, spec, state, upgrade, begun, why, last)
               .map(List::of)
               .orElse(last);
       for (EtcdMember member : round.servingV2()) {

@@ -3,7 +3,7 @@ package io.kubegraft.plan.upgrade;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
-import io.kubegraft.plan.etcd.Backup;
+import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.Disruption;
@@ -68,7 +68,7 @@ record ControlPlaneUpgradeSteps(
   private List<Step> snapshot(StepList.Section section, Version version, List<Step> before) {
     String why = "a newer API server may store what an older one does not understand";
     boolean begun = versions.newestServer().compareTo(version) >= 0;
-    return Backup.inUpgrade(section, spec, state, upgrade, begun, why, before)
+    return Snapshots.inUpgrade(section, spec, state, upgrade, begun, why, before)
         .map(List::of)
         .orElse(before);
   }

@@ -10,6 +10,7 @@ import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.release.Minor;
@@ -34,7 +35,7 @@ record KubeletSteps(
     Optional<Pass> next = passes.stream().findFirst().filter(pass -> !pass.controlPlanes());
     List<HostSpec> siblings = hosts.siblings();
     return going.stream()
-        .filter(host -> hosts.isMarked(host) || hosts.has(host, UpgradeAction.DRAINED))
+        .filter(host -> hosts.isMarked(host) || hosts.has(host, TurnAction.DRAINED))
         .filter(host ->
             next.filter(
                     pass -> versions.changesKubelet(host.nodeName(), pass.version(), wanted.to()))
@@ -54,11 +55,11 @@ record KubeletSteps(
     List<Step> all = new ArrayList<>(before);
     List<Step> last = before;
     List<List<HostSpec>> waves =
-        new Waves(hosts, found.occupancy(), wanted.atOnce())
-            .of(
-                going.stream()
-                    .filter(it -> versions.changesKubelet(it.nodeName(), version, wanted.to()))
-                    .toList());
+        hosts.waves(
+            going.stream()
+                .filter(it -> versions.changesKubelet(it.nodeName(), version, wanted.to()))
+                .toList(),
+            wanted.atOnce());
     List<HostSpec> siblings = hosts.siblings();
     for (List<HostSpec> wave : waves) {
       NodeTrial trial = trial(siblings, wave);
@@ -93,7 +94,7 @@ record KubeletSteps(
         found
             .state()
             .node(node)
-            .filter(it -> it.unschedulable() && !it.labels().containsKey(UpgradeAction.LABEL))
+            .filter(it -> it.unschedulable() && !it.labels().containsKey(TurnAction.LABEL))
             .isPresent();
     List<Step> last = before;
     if (minor) {
@@ -104,7 +105,7 @@ record KubeletSteps(
                     .in(Phase.NODE_UPGRADE, version.toString())
                     .add(
                         host.name(),
-                        new UpgradeAction.Cordon(node, version.toString()),
+                        new TurnAction.Cordon(node, version.toString()),
                         "its pods must not come back before it is ready",
                         last));
       }
@@ -115,7 +116,7 @@ record KubeletSteps(
                   .in(Phase.NODE_UPGRADE, version.toString())
                   .add(
                       host.name(),
-                      new UpgradeAction.Drain(node, version.toString(), wanted.eviction()),
+                      new TurnAction.Drain(node, version.toString(), wanted.eviction()),
                       pods.isEmpty()
                           ? Disruption.none()
                           : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
@@ -168,7 +169,7 @@ record KubeletSteps(
       StepList.Section section, HostSpec host, Version version, NodeTrial trial, List<Step> after) {
     return section.add(
         host.name(),
-        new UpgradeAction.Uncordon(
+        new TurnAction.Uncordon(
             host.nodeName(),
             version.toString(),
             BrokenDaemonSets.everywhere(found.state()),

@@ -6,9 +6,10 @@ import io.kubegraft.cluster.MemberSetup;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.node.Waves;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.release.Architecture;
 import java.util.Collection;
 import java.util.Comparator;
@@ -118,10 +119,14 @@ public final class LiveHosts {
 
   /// Whether an upgrade has begun with its node, and not finished.
   public boolean isMarked(HostSpec host) {
-    return has(host, UpgradeAction.LABEL);
+    return has(host, TurnAction.LABEL);
   }
 
   public boolean has(HostSpec host, String label) {
     return state.node(host.nodeName()).filter(node -> node.labels().containsKey(label)).isPresent();
+  }
+
+  List<List<HostSpec>> waves(List<HostSpec> going, int atOnce) {
+    return new Waves(state, this::isControlPlane, found.occupancy(), atOnce).of(inTurn(going));
   }
 }

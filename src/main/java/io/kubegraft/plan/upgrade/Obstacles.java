@@ -3,10 +3,10 @@ package io.kubegraft.plan.upgrade;
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.node.DrainObstacles;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -43,7 +43,7 @@ public record Obstacles(
             settings(),
             cgroups(),
             kubeadmFlags(),
-            deadWebhooks())
+            drains().deadWebhooks(Code.UPGRADE_REFUSED))
         .flatMap(List::stream)
         .toList();
   }
@@ -188,50 +188,13 @@ public record Obstacles(
         .orElse(List.of());
   }
 
-  private List<Refusal> deadWebhooks() {
-    return found.use().webhooks().stream()
-        .filter(hook -> hook.judgesItself() && isSilentInADrain(hook))
-        .map(hook ->
-            new Refusal(
-                Code.UPGRADE_REFUSED,
-                inWords(hook) + ". It would block its own next pod, too",
-                Next.words("give it ready pods on two nodes")
-                    .then(uncordons())
-                    .then(
-                        Next.kubectl("edit " + Shell.word(hook.configuration()))
-                            .as("or set failurePolicy: Ignore"))
-                    .thenApply()))
-        .toList();
-  }
-
-  private Next uncordons() {
-    return Next.all(
-        found.state().nodes().stream()
-            .filter(node -> node.unschedulable() && node.labels().containsKey(UpgradeAction.LABEL))
-            .map(node ->
-                Next.kubectl("uncordon " + node.name()).as("the last run left it cordoned")));
-  }
-
-  private boolean isSilentInADrain(ApiUse.Webhook hook) {
-    return !drained.isEmpty() && hook.nodes().size() < 2 && drained.containsAll(hook.nodes());
-  }
-
-  private static String inWords(ApiUse.Webhook hook) {
-    return "%s would block pods during a drain: its Service %s has %s"
-        .formatted(
-            hook.configuration(),
-            hook.service(),
-            hook.nodes().isEmpty()
-                ? "no ready pod"
-                : "ready pods only on " + Many.names(hook.nodes()));
+  private DrainObstacles drains() {
+    return new DrainObstacles(found.state(), found.use().webhooks(), drained);
   }
 
   /// What may be in the way, and only the operator can tell.
   public List<Note> notes() {
-    List<Note> notes = new ArrayList<>();
-    found.use().webhooks().stream()
-        .filter(this::isSilentInADrain)
-        .forEach(hook -> notes.add(new Note(inWords(hook) + ". Its selectors say which pods")));
+    List<Note> notes = new ArrayList<>(drains().notes());
     if (isOnTheWay(from.next())
         && configured(Component.Name.API_SERVER, "runtime-config").stream()
             .anyMatch(value -> value.matches(".*(alpha|beta|api/all).*"))) {

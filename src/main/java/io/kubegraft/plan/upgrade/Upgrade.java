@@ -8,6 +8,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.ComponentDifferences;
 import io.kubegraft.plan.etcd.FalseMembers;
+import io.kubegraft.plan.node.DrainObstacles;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.node.HoldingBudgets;
 import io.kubegraft.plan.step.CompanionAction;
@@ -187,10 +188,18 @@ public final class Upgrade {
   }
 
   private Optional<Refusal> room(List<HostSpec> going, Set<String> drained) {
-    return admission.room(
-        new Waves(hosts, found.occupancy(), wanted.atOnce())
-            .of(going.stream().filter(host -> drained.contains(host.nodeName())).toList()),
-        going.stream().filter(hosts::isMarked).map(HostSpec::nodeName).collect(Collectors.toSet()));
+    return wanted.pending()
+        ? Optional.empty()
+        : DrainObstacles.room(
+            found.state(),
+            found.occupancy(),
+            hosts.waves(
+                going.stream().filter(host -> drained.contains(host.nodeName())).toList(),
+                wanted.atOnce()),
+            going.stream()
+                .filter(hosts::isMarked)
+                .map(HostSpec::nodeName)
+                .collect(Collectors.toSet()));
   }
 
   private Outcome refused(

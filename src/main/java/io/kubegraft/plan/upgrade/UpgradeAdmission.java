@@ -3,7 +3,6 @@ package io.kubegraft.plan.upgrade;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.KubeletSetup;
 import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ApiSoundness;
@@ -12,13 +11,11 @@ import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.node.BrokenDaemonSets;
-import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.LeftOut;
-import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.problem.Code;
@@ -33,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -361,42 +357,5 @@ final class UpgradeAdmission {
                 .isEmpty())
         .filter(to -> found.losses().againstContainerd(host.name(), to).isEmpty())
         .isPresent();
-  }
-
-  /// @param waves nodes that are empty at the same time
-  /// @param returning nodes that an interrupted run has left cordoned: their turn is the first
-  Optional<Refusal> room(List<List<HostSpec>> waves, Set<String> returning) {
-    if (wanted.pending()) {
-      return Optional.empty();
-    }
-    List<Set<String>> nodes =
-        waves.stream()
-            .map(wave -> wave.stream().map(HostSpec::nodeName).collect(Collectors.toSet()))
-            .toList();
-    List<List<PodInfo>> pods =
-        Capacity.withoutEach(
-            found.occupancy(), state, nodes, node -> returning.contains(node.name()));
-    Map<String, List<PodInfo>> without = new TreeMap<>();
-    for (int i = 0; i < nodes.size(); i++) {
-      if (!pods.get(i).isEmpty()) {
-        without.put(Many.names(nodes.get(i).stream().sorted().toList()), pods.get(i));
-      }
-    }
-    return without.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Refusal(
-                Code.NO_ROOM,
-                without.entrySet().stream()
-                    .limit(Many.ALL_UP_TO)
-                    .map(each ->
-                        "while %s is away, the other nodes have no room for %s"
-                            .formatted(
-                                each.getKey(), Many.names(PodInfo.workloads(each.getValue()))))
-                    .collect(Collectors.joining("\n")),
-                Next.words("add a node first, or upgrade fewer at once")
-                    .then(
-                        Next.applyWith("--accept-pending")
-                            .as("if these pods may wait (Pending) meanwhile"))));
   }
 }

@@ -2,6 +2,7 @@ package io.kubegraft.view.cluster;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.run.Event;
@@ -54,7 +55,7 @@ public record Proof(
   /// is the operator's own check, or only pulls an image.
   boolean changedNothing() {
     return steps.stream()
-        .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Check))
+        .filter(entry -> !(entry.step().action() instanceof TurnAction.Check))
         .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Pull))
         .allMatch(entry ->
             switch (entry.ending()) {

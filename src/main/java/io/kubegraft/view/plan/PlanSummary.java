@@ -4,8 +4,10 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.view.text.Names;
 import java.util.List;
@@ -38,9 +40,12 @@ public record PlanSummary(
             hosts(plan, RemovalAction.RemoveMember.class::isInstance)),
         plan.steps().stream()
             .flatMap(step ->
-                step.action() instanceof UpgradeAction upgrade
-                    ? Stream.of(upgrade.version())
-                    : Stream.empty())
+                switch (step.action()) {
+                  case UpgradeAction upgrade -> Stream.of(upgrade.version());
+                  case TurnAction turn when step.part().phase() != Phase.REBOOT ->
+                      Stream.of(turn.version());
+                  default -> Stream.<String>empty();
+                })
             .reduce((_, last) -> last));
   }
 

@@ -13,7 +13,7 @@ import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -230,7 +230,7 @@ class ProofTextTest {
     log.accept(
         new Event.StepFailed(
             Story.START,
-            Samples.step("k8s-node1", new UpgradeAction.Check("v1.35.4", List.of(), "false"), ""),
+            Samples.step("k8s-node1", new TurnAction.Check("v1.35.4", List.of(), "false"), ""),
             new Problem(Code.UPGRADE_CHECK, "your check failed", Next.none()),
             Duration.ZERO));
 

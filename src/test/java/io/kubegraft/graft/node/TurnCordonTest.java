@@ -11,7 +11,7 @@ import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.NodeTrial;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node is cordoned for its upgrade, and the cluster itself remembers by whom.
 @Timeout(60)
-class UpgradeCordonTest extends AgainstFakeApi {
+class TurnCordonTest extends AgainstFakeApi {
   @TempDir private Path folder;
 
   @BeforeEach
@@ -48,14 +48,14 @@ class UpgradeCordonTest extends AgainstFakeApi {
             .formatted(spec));
   }
 
-  private static UpgradeCordon cordon() {
-    return new UpgradeCordon(api, new UpgradeAction.Cordon("node4", "v1.36.3"));
+  private static TurnCordon cordon() {
+    return new TurnCordon(api, new TurnAction.Cordon("node4", "v1.36.3"));
   }
 
   @Test
   void aNodeThatFailsItsTrialStaysCordoned() {
-    new UpgradeCordon(api, new UpgradeAction.Cordon("node4", "v1.36.3")).act((_, _, _) -> {});
-    UpgradeUncordon step =
+    new TurnCordon(api, new TurnAction.Cordon("node4", "v1.36.3")).act((_, _, _) -> {});
+    TurnUncordon step =
         uncordon((stays, _) -> {
           throw new StepException(Code.TRIAL, stays, Next.none());
         });
@@ -64,15 +64,15 @@ class UpgradeCordonTest extends AgainstFakeApi {
     assertThat(api.nodes().named("node4").orElseThrow().unschedulable()).isTrue();
   }
 
-  private UpgradeUncordon uncordon() {
+  private TurnUncordon uncordon() {
     return uncordon((_, _) -> "");
   }
 
-  private UpgradeUncordon uncordon(TrialGate trial) {
-    return new UpgradeUncordon(
+  private TurnUncordon uncordon(TrialGate trial) {
+    return new TurnUncordon(
         api,
         new RootedHost("k8s-node4", folder),
-        new UpgradeAction.Uncordon("node4", "v1.36.3", List.of(), List.of(), NodeTrial.SKIPPED),
+        new TurnAction.Uncordon("node4", "v1.36.3", List.of(), List.of(), NodeTrial.SKIPPED),
         trial);
   }
 
@@ -85,13 +85,13 @@ class UpgradeCordonTest extends AgainstFakeApi {
     cordon().act((_, _, _) -> {});
 
     assertThat(live().unschedulable()).isTrue();
-    assertThat(live().labels()).containsKey(UpgradeAction.LABEL);
+    assertThat(live().labels()).containsKey(TurnAction.LABEL);
     assertThat(cordon().check()).isTrue();
 
     uncordon().act((_, _, _) -> {});
 
     assertThat(live().unschedulable()).isFalse();
-    assertThat(live().labels()).doesNotContainKey(UpgradeAction.LABEL);
+    assertThat(live().labels()).doesNotContainKey(TurnAction.LABEL);
     assertThat(uncordon().check()).isTrue();
   }
 
@@ -101,7 +101,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
 
     assertThatThrownBy(() -> cordon().act((_, _, _) -> {}))
         .hasMessageContaining("somebody has cordoned node node4");
-    assertThat(live().labels()).doesNotContainKey(UpgradeAction.LABEL);
+    assertThat(live().labels()).doesNotContainKey(TurnAction.LABEL);
   }
 
   private static void web(int ready, int wanted) {
@@ -123,8 +123,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
            "ownerReferences": [{"kind": "ReplicaSet", "name": "web-5d", "controller": true}]},
          "spec": {"nodeName": "node4"}}
         """);
-    new UpgradeDrain(
-            api, new UpgradeAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1)))
+    new TurnDrain(api, new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1)))
         .act((_, _, _) -> {});
   }
 
@@ -140,7 +139,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
     web(1, 2);
     drainWeb();
 
-    assertThatThrownBy(UpgradeCordonTest::giveBack)
+    assertThatThrownBy(TurnCordonTest::giveBack)
         .hasMessageContaining("ReplicaSet default/web-5d: 1 ready, 2 before node4 was drained");
     assertThat(live().unschedulable()).isFalse();
     assertThat(uncordon().check()).isFalse();
@@ -184,11 +183,11 @@ class UpgradeCordonTest extends AgainstFakeApi {
     fake.refusing(call ->
         call.endsWith("/eviction") ? Optional.of(new FakeApi.Refusal(429, 0)) : Optional.empty());
 
-    assertThatThrownBy(UpgradeCordonTest::drainWeb)
+    assertThatThrownBy(TurnCordonTest::drainWeb)
         .hasMessageContaining("not evicted: default/web-5d-a");
 
     assertThat(live().unschedulable()).isEqualTo(byOperator);
-    assertThat(live().labels()).doesNotContainKey(UpgradeAction.LABEL);
+    assertThat(live().labels()).doesNotContainKey(TurnAction.LABEL);
   }
 
   @Test
@@ -196,7 +195,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
     fake.put(
         "/api/v1/nodes/node5",
         fake.get("/api/v1/nodes/node4").toString().replace("node4", "node5"));
-    new UpgradeCordon(api, new UpgradeAction.Cordon("node5", "v1.36.3")).act((_, _, _) -> {});
+    new TurnCordon(api, new TurnAction.Cordon("node5", "v1.36.3")).act((_, _, _) -> {});
     web(2, 2);
     cordon().act((_, _, _) -> {});
     drainWeb();
@@ -205,7 +204,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
     giveBack();
 
     assertThatThrownBy(() ->
-            new UpgradeCordon(api, new UpgradeAction.Cordon("node6", "v1.36.3"))
+            new TurnCordon(api, new TurnAction.Cordon("node6", "v1.36.3"))
                 .act((waiting, _, _) -> {
                   throw new IllegalStateException(waiting);
                 }))
@@ -218,7 +217,7 @@ class UpgradeCordonTest extends AgainstFakeApi {
     cordon().act((_, _, _) -> {});
     drainWeb();
     web(1, 2);
-    assertThatThrownBy(UpgradeCordonTest::giveBack).hasMessageContaining("1 ready");
+    assertThatThrownBy(TurnCordonTest::giveBack).hasMessageContaining("1 ready");
     api.pods().cordon("node4");
     web(2, 2);
 

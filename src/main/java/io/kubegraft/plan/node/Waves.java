@@ -1,8 +1,10 @@
-package io.kubegraft.plan.upgrade;
+package io.kubegraft.plan.node;
 
+import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.step.TurnAction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,17 +13,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Which nodes may be away together. Control planes go one by one; of the workers one first, then
-/// two, then as many as were asked for: what is wrong with the new version shows where it does
-/// least harm. Nodes that share a workload take away half of its pods at most, and no more than a
+/// two, then as many as were asked for: what is wrong with the change shows where it does least
+/// harm. Nodes that share a workload take away half of its pods at most, and no more than a
 /// PodDisruptionBudget allows.
 public final class Waves {
   /// So many nodes that don't fit are passed over for one wave: planning stays linear.
   private static final int PASSED_OVER = 50;
 
-  private final LiveHosts hosts;
+  private final ClusterState state;
+  private final Predicate<HostSpec> alone;
   private final int atOnce;
 
   /// How many pods of each workload and budget may be away.
@@ -30,8 +34,10 @@ public final class Waves {
   /// By node, how many pods of each it has.
   private final Map<String, Map<String, Integer>> shares = new HashMap<>();
 
-  public Waves(LiveHosts hosts, Occupancy occupancy, int atOnce) {
-    this.hosts = hosts;
+  /// @param alone hosts that go one by one, as control planes do
+  public Waves(ClusterState state, Predicate<HostSpec> alone, Occupancy occupancy, int atOnce) {
+    this.state = state;
+    this.alone = alone;
     this.atOnce = atOnce;
     Map<String, String> nodes = new HashMap<>();
     for (PodInfo pod : occupancy.pods()) {
@@ -58,16 +64,16 @@ public final class Waves {
     shares.computeIfAbsent(node, _ -> new HashMap<>()).merge(group, 1, Integer::sum);
   }
 
-  /// Those that an earlier run has left cordoned go first.
+  /// Those that an earlier run has left cordoned go first, the others in their order.
   public List<List<HostSpec>> of(List<HostSpec> going) {
     Deque<HostSpec> waiting =
-        hosts.inTurn(going).stream()
-            .sorted(Comparator.comparing(host -> !hosts.isMarked(host)))
+        going.stream()
+            .sorted(Comparator.comparing(host -> !isMarked(host)))
             .collect(Collectors.toCollection(ArrayDeque::new));
     List<List<HostSpec>> waves = new ArrayList<>();
     int size = 1;
     while (!waiting.isEmpty()) {
-      if (hosts.isControlPlane(waiting.getFirst())) {
+      if (alone.test(waiting.getFirst())) {
         waves.add(List.of(waiting.removeFirst()));
       } else {
         waves.add(workers(waiting, size));
@@ -82,11 +88,11 @@ public final class Waves {
     List<HostSpec> later = new ArrayList<>();
     Map<String, Integer> away = new HashMap<>();
     // While nodes of an earlier run are away, no other one joins them.
-    boolean marked = hosts.isMarked(waiting.getFirst());
+    boolean marked = isMarked(waiting.getFirst());
     while (wave.size() < size && later.size() < PASSED_OVER && !waiting.isEmpty()) {
       HostSpec host = waiting.removeFirst();
       Map<String, Integer> share = shares.getOrDefault(host.nodeName(), Map.of());
-      if (!hosts.isControlPlane(host) && hosts.isMarked(host) == marked && fits(share, away)) {
+      if (!alone.test(host) && isMarked(host) == marked && fits(share, away)) {
         wave.add(host);
         share.forEach((group, pods) -> away.merge(group, pods, Integer::sum));
       } else {
@@ -104,5 +110,12 @@ public final class Waves {
         .allMatch(own ->
             own.getValue() + away.getOrDefault(own.getKey(), 0)
                 <= bearable.getOrDefault(own.getKey(), 0));
+  }
+
+  private boolean isMarked(HostSpec host) {
+    return state
+        .node(host.nodeName())
+        .filter(node -> node.labels().containsKey(TurnAction.LABEL))
+        .isPresent();
   }
 }

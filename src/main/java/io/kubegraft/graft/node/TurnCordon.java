@@ -4,19 +4,19 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.plan.step.UpgradeAction;
-import io.kubegraft.plan.step.UpgradeAction.Cordon;
+import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnAction.Cordon;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.Map;
 
-/// Cordons a node for the time of its upgrade. A label says so in the cluster itself: who continues
+/// Cordons a node for the time of its turn. A label says so in the cluster itself: who continues
 /// after an interruption knows which nodes to uncordon, and leaves alone what others have cordoned.
-public final class UpgradeCordon implements Work {
+public final class TurnCordon implements Work {
   private final KubeApi api;
   private final Cordon action;
 
-  public UpgradeCordon(KubeApi api, Cordon action) {
+  public TurnCordon(KubeApi api, Cordon action) {
     this.api = api;
     this.action = action;
   }
@@ -25,7 +25,7 @@ public final class UpgradeCordon implements Work {
   public boolean check() {
     return api.nodes()
         .named(action.nodeName())
-        .filter(node -> node.unschedulable() && node.labels().containsKey(UpgradeAction.LABEL))
+        .filter(node -> node.unschedulable() && node.labels().containsKey(TurnAction.LABEL))
         .isPresent();
   }
 
@@ -38,7 +38,7 @@ public final class UpgradeCordon implements Work {
           "somebody has cordoned node " + action.nodeName() + " since the plan was made",
           Next.kubectl("uncordon " + action.nodeName()).as("if it may take pods").thenApply());
     }
-    api.nodes().label(action.nodeName(), Map.of(UpgradeAction.LABEL, action.version()));
+    api.nodes().label(action.nodeName(), Map.of(TurnAction.LABEL, action.version()));
     api.pods().cordon(action.nodeName());
     return "cordoned";
   }

@@ -4,19 +4,21 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.RemovalAction;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 
-/// Drains a node for its upgrade. If that fails it takes pods again before the next node's turn:
+/// Drains a node for its turn. If that fails it takes pods again before the next node's turn:
 /// otherwise one budget with a pod on every node would leave all of them cordoned and empty.
-public final class UpgradeDrain implements Work {
+public final class TurnDrain implements Work {
   private final String node;
+  private final boolean reboots;
   private final DrainNode drain;
   private final DrainedWorkloads workloads;
 
-  public UpgradeDrain(KubeApi api, UpgradeAction.Drain action) {
+  public TurnDrain(KubeApi api, TurnAction.Drain action) {
     this.node = action.nodeName();
+    this.reboots = action.version().equals(TurnAction.REBOOT);
     this.drain =
         new DrainNode(api.pods(), new RemovalAction.Drain(node, action.eviction()), Next.none());
     this.workloads = new DrainedWorkloads(api, node);
@@ -72,7 +74,11 @@ public final class UpgradeDrain implements Work {
     }
     return new StepException(
         Code.DRAIN,
-        failure.getMessage() + "\n" + node + " keeps its kubelet, and " + then,
+        failure.getMessage()
+            + "\n"
+            + node
+            + (reboots ? " is not rebooted, and " : " keeps its kubelet, and ")
+            + then,
         failure.problem().next(),
         failure);
   }

@@ -2,20 +2,20 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.graft.step.OwnCommand;
 import io.kubegraft.graft.step.Work;
-import io.kubegraft.plan.step.UpgradeAction.Check;
+import io.kubegraft.plan.step.TurnAction.Check;
 import io.kubegraft.problem.Code;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The operator's own check between nodes that are upgraded: `COMMAND VERSION NODE…`.
-public final class UpgradeCheck implements Work {
+/// The operator's own check between the turns of nodes: `COMMAND VERSION NODE…`.
+public final class TurnCheck implements Work {
   /// It may wait for storage to be in sync again.
   private static final Duration LIMIT = Duration.ofHours(1);
 
   private final Check action;
 
-  public UpgradeCheck(Check action) {
+  public TurnCheck(Check action) {
     this.action = action;
   }
 

@@ -6,8 +6,8 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.Action.VerifyNode;
-import io.kubegraft.plan.step.UpgradeAction;
-import io.kubegraft.plan.step.UpgradeAction.Uncordon;
+import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnAction.Uncordon;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /// Lets a node take pods again when it is proven.
-public final class UpgradeUncordon implements Work {
+public final class TurnUncordon implements Work {
   private final KubeApi api;
   private final Host host;
   private final DrainedWorkloads workloads;
   private final Uncordon action;
   private final TrialGate trial;
 
-  public UpgradeUncordon(KubeApi api, Host host, Uncordon action, TrialGate trial) {
+  public TurnUncordon(KubeApi api, Host host, Uncordon action, TrialGate trial) {
     this.trial = trial;
     this.api = api;
     this.host = host;
@@ -35,8 +35,8 @@ public final class UpgradeUncordon implements Work {
     return api.nodes()
         .named(action.nodeName())
         .filter(node ->
-            !node.labels().containsKey(UpgradeAction.DRAINED)
-                && !node.labels().containsKey(UpgradeAction.LABEL))
+            !node.labels().containsKey(TurnAction.DRAINED)
+                && !node.labels().containsKey(TurnAction.LABEL))
         .isPresent();
   }
 
@@ -72,7 +72,7 @@ public final class UpgradeUncordon implements Work {
     if (workloads.isCordonedByUs()) {
       throw new StepException(
           Code.DRAIN,
-          "node " + action.nodeName() + " still has the label " + UpgradeAction.LABEL,
+          "node " + action.nodeName() + " still has the label " + TurnAction.LABEL,
           Next.kubectl("get node " + action.nodeName()).thenApply());
     }
   }

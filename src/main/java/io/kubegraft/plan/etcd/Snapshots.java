@@ -12,14 +12,14 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /// The snapshot before etcd's membership changes, or the API servers that write to it do.
-public final class Backup {
+public final class Snapshots {
   private static final String FOLDER = "/var/backups/kubegraft";
   private static final int KEPT = 5;
 
   /// More than a folder ever holds.
   private static final int ALL = 1000;
 
-  private Backup() {}
+  private Snapshots() {}
 
   /// The one that new members wait for.
   static Optional<Step> beforeAdding(
