@@ -39,11 +39,12 @@ host_boot() {
   mkdir -p "$dir/root" "$upper" "$upper.work" "$containerd"
   cgroups_make "$host"
   host_network_up "$host"
+  rm -f "$dir/pid"
   # shellcheck disable=SC2046
-  setsid unshare --mount --propagation private bash "$LAB_DIR/lib/boot-host.sh" \
+  setsid bash "$LAB_DIR/lib/keep-host.sh" "$dir/pid" \
 "$host" "$(netns_of "$host")" "$(cgroup_version)" "$lower" "$upper" "$upper.work" "$containerd" "$dir/root" \
     $(cgroups_to_join "$host" boot) </dev/null >"$dir/console.log" 2>&1 9>&- &
-  pid_stamp $! >"$dir/pid"
+  wait_until 10 test -s "$dir/pid" || fail "$host was not started; its console is $dir/console.log"
 }
 
 host_answers() { host_sh "$1" systemctl is-active --quiet ssh.service >/dev/null 2>&1; }
