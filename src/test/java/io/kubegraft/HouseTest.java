@@ -44,10 +44,12 @@ class HouseTest {
           entry("inventory", Set.of("problem")),
           entry("cluster", Set.of("problem")),
           entry("manual", Set.of()),
+          entry("backup", Set.of("problem", "cluster")),
           entry("time", Set.of()),
           entry(
               "operation",
               Set.of(
+                  "backup",
                   "problem",
                   "time",
                   "inventory",
@@ -68,7 +70,8 @@ class HouseTest {
           entry("observe", Set.of("time", "problem", "remote", "cluster")),
           entry(
               "graft",
-              Set.of("time", "problem", "remote", "observe", "cluster", "plan", "release")),
+              Set.of(
+                  "backup", "time", "problem", "remote", "observe", "cluster", "plan", "release")),
           entry(
               "run",
               Set.of(
@@ -87,6 +90,7 @@ class HouseTest {
           entry(
               "session",
               Set.of(
+                  "backup",
                   "time",
                   "problem",
                   "inventory",
@@ -104,6 +108,7 @@ class HouseTest {
           entry(
               "cli",
               Set.of(
+                  "backup",
                   "time",
                   "problem",
                   "inventory",
@@ -149,6 +154,13 @@ class HouseTest {
           entry("plan.certificates", OF_PLANNERS),
           entry("plan.upgrade", OF_PLANNERS),
           entry("plan.recovery", OF_PLANNERS),
+          entry("plan.backup", OF_PLANNERS),
+          entry("plan.store", OF_PLANNERS),
+          entry("plan.reboot", OF_PLANNERS),
+          entry("operation.backup", Set.of("operation.certificates")),
+          entry("operation.defrag", Set.of()),
+          entry("operation.reboot", Set.of()),
+          entry("graft.reboot", Set.of("graft.step")),
           entry(
               "plan.replace",
               Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.grow", "plan.remove"))

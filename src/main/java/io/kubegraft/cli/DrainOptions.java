@@ -1,8 +1,6 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.plan.step.Eviction;
-import io.kubegraft.problem.Next;
-import io.kubegraft.session.InputException;
 import picocli.CommandLine.Option;
 
 /// How nodes are emptied, in the words of `kubectl drain`.
@@ -29,10 +27,6 @@ final class DrainOptions {
   private int seconds;
 
   Eviction eviction() {
-    if (seconds < 1) {
-      throw new InputException(
-          "--drain-timeout is " + seconds + "; it must be 1 or more", Next.words("leave it out"));
-    }
-    return new Eviction(force, deleteEmptyDir, seconds);
+    return new Eviction(force, deleteEmptyDir, TurnOptions.positive("--drain-timeout", seconds));
   }
 }

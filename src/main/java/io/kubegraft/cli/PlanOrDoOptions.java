@@ -1,6 +1,7 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.operation.certificates.Revive;
+import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.session.Planned;
@@ -34,6 +35,14 @@ final class PlanOrDoOptions {
     } else {
       saving.needs("--plan", Next.applyWith("--plan --out FILE"));
     }
+  }
+
+  boolean planOnly() {
+    return planOnly;
+  }
+
+  int exitCode(Plan shown) {
+    return Results.exitCode(shown, detailed);
   }
 
   /// For a cluster that is down.

@@ -1,6 +1,7 @@
 package io.kubegraft.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.kubegraft.backup.BackupException;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.inventory.InventoryException;
 import io.kubegraft.observe.call.ApiWords;
@@ -65,6 +66,8 @@ final class Problems implements IExecutionExceptionHandler, IParameterExceptionH
     return switch (problem) {
       case InventoryException e -> new Told(ExitCode.BAD_INPUT, e.told());
       case InputException e -> new Told(ExitCode.BAD_INPUT, e.problem());
+      case BackupException e ->
+          new Told(e.code() == Code.INPUT ? ExitCode.BAD_INPUT : ExitCode.REFUSED, e.problem());
       case DownException e -> new Told(ExitCode.REFUSED, e.problem());
       case RunFolder.UnusableException _ when !applying ->
           new Told(

@@ -1,15 +1,20 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.backup.BackupKey;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.recover.Recover;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.InventoryCommand;
+import io.kubegraft.session.OfflineRun;
 import io.kubegraft.session.Results;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `kubegraft recover`: a cluster that has lost its quorum for good goes on with what is left.
 @Command(
@@ -60,15 +65,34 @@ final class RecoverCommand implements Callable<Integer>, InventoryCommand {
               + " --yes here.")
   private Optional<String> confirmed = Optional.empty();
 
+  @Option(
+      names = "--backup",
+      paramLabel = "FILE",
+      description =
+          "If no member's data are left, restore this file of `kubegraft backup`, and no snapshot of a host.")
+  private Optional<Path> backup = Optional.empty();
+
+  @Mixin private BackupKeyOptions keys = new BackupKeyOptions();
+  @Mixin private RotatedOption rotated = new RotatedOption();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Override
   public Operator operator() {
-    return sources.operator(ssh, Optional.empty()).changingBy("recover");
+    return sources
+        .operator(ssh, Optional.empty())
+        .changingBy(CommandLineText.planned(spec, "--plan", "--detailed-exitcode", "--confirm"));
   }
 
   @Override
   public Integer call() {
     Inventory inventory = sources.read();
-    Recover recover = new Recover(inventory, ssh, output, sources.operator(ssh, Optional.empty()));
+    Optional<BackupKey> key = backup.map(keys::toOpen);
+    Recover recover =
+        new Recover(
+            new OfflineRun(
+                inventory, ssh, output, operator(), sources.operator(ssh, Optional.empty())),
+            backup.map(file -> rotated.fit(file, key.orElseThrow())),
+            key);
     return planOnly ? Results.exitCode(recover.plan(), detailed) : recover.carryOut(confirmed);
   }
 }

@@ -4,6 +4,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.LiveRoles;
 import io.kubegraft.operation.replace.Replace;
+import io.kubegraft.operation.replace.ReplaceInPlace;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
@@ -56,7 +57,7 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "NEW",
       description =
           "The host to add. It must be in the groups of the inventory, and not in the cluster yet;"
-              + " or OLD itself, installed anew.")
+              + " or OLD itself, installed anew or with an etcd member whose data are lost, damaged or different.")
   private String newcomer = "";
 
   @Mixin private SourceOptions sources = new SourceOptions();
@@ -84,7 +85,11 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
     }
     Scope.Accepted accepted =
         new Scope.Accepted(leaving.acceptEven(), false, Set.of(), trial.skipped());
-    return new Request(inventory, ssh, new Replace(leaver, newcomer, accepted));
+    Replace replace = new Replace(leaver, newcomer, accepted);
+    return new Request(
+        inventory,
+        ssh,
+        old.equals(newcomer) && !leaver.offline() ? new ReplaceInPlace(replace) : replace);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.StatusReading;
+import io.kubegraft.session.StoreSurvey;
 import io.kubegraft.view.cluster.StatusJson;
 import io.kubegraft.view.cluster.StatusText;
 import io.kubegraft.view.run.Views;
@@ -53,7 +54,7 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
       description =
           "Log in to every host of the inventory too, and check its files: local"
               + " proxy, kubelet.conf, etcd.env, certificates. Compare each node with its"
-              + " siblings.")
+              + " siblings, and the data of etcd's members.")
   private boolean deep;
 
   @Override
@@ -83,7 +84,9 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
             .toList();
     StatusText.Status status =
         StatusReading.of(session, state, hosts)
-            .with(SiblingSurvey.inService(session.fleet(), seen, state, session.forks()));
+            .with(
+                SiblingSurvey.inService(session.fleet(), seen, state, session.forks()),
+                StoreSurvey.of(session, state, deep));
     output.print(format ->
         switch (format) {
           case TEXT ->

@@ -12,8 +12,6 @@ import io.kubegraft.problem.Shell;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.Stops;
 import io.kubegraft.view.plan.PlanSummary;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,16 +78,6 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   private Optional<String> limit = Optional.empty();
 
   @Option(
-      names = "--at-once",
-      paramLabel = "N",
-      defaultValue = "1",
-      converter = SshOptions.WholeNumber.class,
-      description =
-          "How many workers are upgraded at the same time, after one alone and then two (default:"
-              + " ${DEFAULT-VALUE}).")
-  private int atOnce;
-
-  @Option(
       names = "--check",
       paramLabel = "COMMAND",
       description =
@@ -103,36 +91,16 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
           "Ask before each further version on the way, also with --yes. Needs a terminal.")
   private boolean pause;
 
-  @Option(
-      names = "--until",
-      paramLabel = "TIME",
-      description =
-          "Begin nothing that is expected to end later: 06:00, 2027-01-31T06:00+01:00, or 1h30m from"
-              + " now. A node that was begun is finished.")
-  private Optional<String> until = Optional.empty();
-
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private TrialOption trial = new TrialOption();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private RunOptions run = new RunOptions();
   @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
+  @Mixin private TurnOptions turns = new TurnOptions();
   @Mixin private DrainOptions draining = new DrainOptions();
   @Mixin private CompanionOptions beside = new CompanionOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Option(
-      names = "--accept-pending",
-      description =
-          "Continue even if the other nodes have no room for the pods of one that is drained.")
-  private boolean acceptPending;
-
-  @Option(
-      names = "--accept-daemonset",
-      paramLabel = "NAMESPACE/NAME",
-      description =
-          "Don't wait for this DaemonSet's pod on upgraded nodes. May be given more than once.")
-  private List<String> acceptedDaemonSets = List.of();
 
   @Option(
       names = "--accept-removed-api",
@@ -161,7 +129,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   private Stops stops() {
     return new Stops(
         Optional.of(Next.kubegraft(CommandLineText.planned(spec, "--pause"))).filter(_ -> pause),
-        until.map(text -> EndTime.of(text, ZonedDateTime.now(ZoneId.systemDefault()))),
+        turns.end(),
         this::goesOn);
   }
 
@@ -169,7 +137,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   private Next goesOn(Plan plan) {
     String to = PlanSummary.of(plan).kubernetes().map(it -> it.substring(1)).orElse(version);
     return Next.kubegraft(CommandLineText.planned(spec, "--to", "--until") + " --to " + to)
-        .as(until.isPresent() ? "continues; add --until for the next window" : "continues");
+        .as(turns.continues());
   }
 
   private UpgradeRequest wanted() {
@@ -186,22 +154,14 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
         folder.orElseGet(() -> ReleaseCache.folder(System.getenv()).toString()),
         beside.companions(),
         limit.map(pattern -> Inventories.select(sources.read(), "--limit", List.of(pattern))),
-        places(),
+        turns.atOnce(),
         check,
         pause,
         draining.eviction(),
-        acceptPending,
-        Set.copyOf(acceptedDaemonSets),
+        turns.acceptsPending(),
+        turns.daemonSets(),
         Set.copyOf(acceptedApis),
         trial.skipped());
-  }
-
-  private int places() {
-    if (atOnce < 1) {
-      throw new InputException(
-          "--at-once is " + atOnce + "; it must be 1 or more", Next.words("leave it out"));
-    }
-    return atOnce;
   }
 
   @Override

@@ -29,6 +29,14 @@ public record EtcdMember(
     return !version.isEmpty();
   }
 
+  /// Healthy, but for a full store.
+  public boolean isReadable() {
+    return health.isHealthy()
+        || (EtcdAlarm.in(health).isPresent()
+            && !health.inWords().contains(EtcdAlarm.CORRUPT.name())
+            && !health.inWords().contains("no leader"));
+  }
+
   public EtcdMember with(Health other) {
     return new EtcdMember(
         id, name, peerUrls, clientUrls, learner, leader, other, dbSize, raftIndex, version);

@@ -80,6 +80,12 @@ public record EtcdState(Set<String> clusterIds, List<EtcdMember> members, Health
         rest.health());
   }
 
+  /// Whether it has the alarm NOSPACE, and takes no writes.
+  public boolean isFull() {
+    return members.stream()
+        .anyMatch(member -> EtcdAlarm.in(member.health()).equals(Optional.of(EtcdAlarm.NOSPACE)));
+  }
+
   public String memberNames() {
     return members.stream().map(EtcdMember::name).sorted().collect(Collectors.joining(", "));
   }

@@ -1,6 +1,6 @@
 package io.kubegraft.graft;
 
-import io.kubegraft.graft.certificates.CertificateRenewal;
+import io.kubegraft.backup.BackupKey;
 import io.kubegraft.graft.certificates.ServerRestart;
 import io.kubegraft.graft.certificates.TrustWorks;
 import io.kubegraft.graft.controlplane.AddressRelease;
@@ -37,6 +37,8 @@ import io.kubegraft.graft.etcd.InboundCheck;
 import io.kubegraft.graft.etcd.LearnerJoin;
 import io.kubegraft.graft.etcd.LearnerPromote;
 import io.kubegraft.graft.etcd.MemberCleaning;
+import io.kubegraft.graft.etcd.MemberDefrag;
+import io.kubegraft.graft.etcd.MemberRebuild;
 import io.kubegraft.graft.etcd.MemberReload;
 import io.kubegraft.graft.etcd.MemberRemoval;
 import io.kubegraft.graft.etcd.MemberUpgrade;
@@ -74,6 +76,9 @@ import io.kubegraft.graft.node.TurnCordon;
 import io.kubegraft.graft.node.TurnDrain;
 import io.kubegraft.graft.node.TurnUncordon;
 import io.kubegraft.graft.node.UpgradePause;
+import io.kubegraft.graft.reboot.HostCommand;
+import io.kubegraft.graft.reboot.HostReboot;
+import io.kubegraft.graft.reboot.HostReturn;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
@@ -82,14 +87,17 @@ import io.kubegraft.graft.trial.PullTrial;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -104,6 +112,7 @@ import java.util.function.Function;
 /// and nothing else.
 public final class WorkFactory {
   private final Fleet fleet;
+  private final OfflineWorkFactory offline;
   private final LiveCluster cluster;
   private final CopyRoutes routes;
   private final DonorFiles donors = new DonorFiles();
@@ -120,7 +129,9 @@ public final class WorkFactory {
       CopyRoutes routes,
       Probes probes,
       Set<String> down,
-      Function<String, ProxyVariables> proxies) {
+      Function<String, ProxyVariables> proxies,
+      Optional<BackupKey> key) {
+    this.offline = new OfflineWorkFactory(fleet, key);
     this.proxies = proxies;
     this.probes = probes;
     this.routes = routes;
@@ -168,8 +179,33 @@ public final class WorkFactory {
       case Action.OwnName names -> new OwnNames(host, names);
       case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
       case Action.EnableService service -> new ServiceStart(host, service);
-      case RecoveryAction recovery -> OfflineWorkFactory.workFor(host, recovery);
-      case CertificateAction certificates -> CertificateRenewal.workFor(fleet, host, certificates);
+      case RecoveryAction _, CertificateAction _, BackupAction _, StoreAction.OnHost _ ->
+          offline.workFor(step);
+      case StoreAction.Defrag defrag ->
+          new MemberDefrag(
+              host,
+              cluster.etcd(),
+              defrag,
+              HealthGate.ofAll(new LiveControlPlanes(cluster, down), "while etcd is defragmented"));
+      case StoreAction.SetAside aside ->
+          Work.of(progress -> new MemberRebuild(host, cluster.etcd()).setAside(aside, progress));
+      case StoreAction.PodLearner learner ->
+          Work.of(progress -> new MemberRebuild(host, cluster.etcd()).learn(learner, progress));
+      case StoreAction.Rebuilt _ -> Work.of(new MemberRebuild(host, cluster.etcd())::end);
+      case RebootAction.Run run -> new HostCommand(host, run, proxies.apply(host.name()));
+      case RebootAction.Reboot reboot ->
+          new HostReboot(
+              fleet,
+              cluster,
+              host,
+              reboot,
+              progress ->
+                  MemberReload.prepare(
+                      cluster.etcd(),
+                      reboot.duties().member(),
+                      HealthGate.ofAll(new LiveControlPlanes(cluster, down), "before a reboot"),
+                      progress));
+      case RebootAction.Return back -> Work.of(new HostReturn(cluster, host, back.duties())::await);
       case TrustAction trust ->
           new TrustWorks(
                   fleet,

@@ -19,6 +19,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Relay;
 import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import io.kubegraft.time.TimeLimits;
@@ -59,7 +60,7 @@ public final class LiveCluster implements AutoCloseable {
           .then("flag etcd-servers")
           .text();
 
-  private final Host coordinator;
+  private final Relay coordinator;
   private final String kubeconfig;
   private final Host.Tunnel tunnel;
   private final KubeApi api;
@@ -70,7 +71,7 @@ public final class LiveCluster implements AutoCloseable {
   private final Map<String, String> silent;
 
   private LiveCluster(
-      Host coordinator,
+      Relay coordinator,
       String kubeconfig,
       Host.Tunnel tunnel,
       KubeApi api,
@@ -129,7 +130,8 @@ public final class LiveCluster implements AutoCloseable {
   /// Opens what there is on a control plane; whether anybody answers is not known yet.
   ///
   /// @param parts its {@link #credentials}
-  static LiveCluster open(Host host, Map<String, String> parts, Timeouts timeouts) {
+  static LiveCluster open(Host first, Map<String, String> parts, Timeouts timeouts) {
+    Relay host = new Relay(first);
     int port =
         Integer.parseInt(
             Optional.ofNullable(parts.get("secure-port"))
@@ -233,7 +235,7 @@ public final class LiveCluster implements AutoCloseable {
     return parts;
   }
 
-  public Host coordinator() {
+  public Relay coordinator() {
     return coordinator;
   }
 

@@ -43,7 +43,11 @@ public record Plan(
 
   /// Nothing is done, for one reason.
   public static Plan refused(Refusal why) {
-    return new Plan(List.of(), List.of(why), List.of(), List.of(), new TreeSet<>());
+    return refused(List.of(why));
+  }
+
+  public static Plan refused(List<Refusal> why) {
+    return new Plan(List.of(), why, List.of(), List.of(), new TreeSet<>());
   }
 
   public Plan with(Note note) {

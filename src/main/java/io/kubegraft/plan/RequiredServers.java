@@ -7,6 +7,7 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StoreAction;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -53,6 +54,7 @@ public final class RequiredServers {
   private static Stream<String> joinsOrIsDead(Action action) {
     return switch (action) {
       case ControlPlaneAction.JoinControlPlane join -> Stream.of(join.nodeName());
+      case StoreAction.Rebuilt rebuilt -> rebuilt.apiServer().stream();
       case RemovalAction.ForgetNode forget -> Stream.of(forget.nodeName());
       case Action _ -> Stream.of();
     };

@@ -489,6 +489,30 @@ public enum Code {
       Group.STEPS,
       "A rotation can't begin or go on, or is in the way",
       "A CA or a key is replaced in three rounds: all trust both, all use one, the other is dropped. No round begins before the last one is finished everywhere. Until the end hosts differ in what they trust, so none is added or upgraded. The ConfigMap `kube-system/kubegraft-rotate-…` says how far it is."),
+  BACKUP(
+      Group.STEPS,
+      "A backup was not made",
+      "A backup counts only after it was restored on a member's host and compared with the live store. Until then it has another name, and no older backup is deleted."),
+  BACKUP_FILE(
+      Group.BEFORE,
+      "A backup can't be opened",
+      "The password or key is wrong, or the file is damaged, or it is no backup of kubegraft. The whole file is checked before any host is contacted. `gpg --decrypt FILE | tar -t` gives a second opinion."),
+  RESTORE(
+      Group.STEPS,
+      "A backup can't be restored",
+      "Every member gets the backup beside its data before anything stops. The data from before are moved aside, and never deleted. After an interruption the same command continues, also while all of etcd is stopped."),
+  DEFRAG(
+      Group.STEPS,
+      "etcd's store can't be made smaller",
+      "Defragmentation writes a second copy of a member's database, and gives back only the space that no object uses. If the objects themselves fill the quota, delete some or raise the quota."),
+  ETCD_REBUILD(
+      Group.STEPS,
+      "A member of etcd can't be built anew",
+      "`replace HOST HOST` gives a member whose data are lost, damaged or different the data of the others. All others must be healthy, have the same data, and be a quorum without it."),
+  REBOOT(
+      Group.STEPS,
+      "A host is not rebooted, or has not come back",
+      "A host reboots only if it can come back and the cluster can do without it. The first one that fails stops the run, and its node stays cordoned. The ConfigMap `kube-system/kubegraft-reboot` says which hosts are done."),
   ETCD_CERTIFICATES(
       Group.STEPS,
       "etcd certificates are missing or wrong",

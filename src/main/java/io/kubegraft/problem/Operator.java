@@ -101,7 +101,7 @@ public record Operator(
             String own =
                 command.equals(APPLY) || command.startsWith(APPLY + " ")
                     ? change + command.substring(APPLY.length())
-                    : command;
+                    : withBackup(command);
             yield kubegraft(own, limit.filter(_ -> LIMITED.matcher(own).matches()));
           }
           case Hint.Without(String host, _) ->
@@ -124,6 +124,13 @@ public record Operator(
             .collect(Collectors.joining("; "));
     // A second line of a comment would be a command.
     return comment.isEmpty() ? line : line + "   # " + comment.replaceAll("\\R", " ");
+  }
+
+  /// Without its backup, the next `recover` would take another snapshot.
+  private String withBackup(String command) {
+    return change.startsWith("recover ") && command.startsWith("recover")
+        ? change + command.substring("recover".length())
+        : command;
   }
 
   /// The host, where the line has only its address.

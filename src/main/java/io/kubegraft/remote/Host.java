@@ -77,6 +77,10 @@ public interface Host {
   /// outlives a lost connection: the next one through it connects again.
   Tunnel tunnel(String address, int port);
 
+  /// Gives its connection up without a word, as to a host that has gone; the next call opens
+  /// another.
+  default void hangUp() {}
+
   /// A local port that leads elsewhere, until closed.
   interface Tunnel extends AutoCloseable {
     int localPort();
@@ -85,6 +89,11 @@ public interface Host {
     /// can see is a reset.
     default Optional<RemoteException> problem() {
       return Optional.empty();
+    }
+
+    /// From now on it leads there as seen from another host. Open connections are closed.
+    default void moveTo(Host other) {
+      throw new UnsupportedOperationException("only a tunnel of SSH can move");
     }
 
     /// Closes the port and all connections through it.

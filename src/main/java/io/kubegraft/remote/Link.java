@@ -93,6 +93,20 @@ final class Link {
         .ifPresent(session -> session.resultNow().close(false));
   }
 
+  /// The same whoever uses it, for a host that reboots. An attempt that is under way goes on.
+  void drop() {
+    passwords().forgive(target);
+    lock.lock();
+    try {
+      opening
+          .map(Opening::session)
+          .filter(session -> session.state() == Future.State.SUCCESS)
+          .ifPresent(session -> session.resultNow().close(true));
+    } finally {
+      lock.unlock();
+    }
+  }
+
   ClientSession session(Deadline deadline) {
     Opening current = current();
     try {

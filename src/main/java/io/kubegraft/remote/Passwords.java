@@ -1,8 +1,11 @@
 package io.kubegraft.remote;
 
 import io.kubegraft.time.Deadline;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +39,7 @@ final class Passwords {
   /// What a password for a user has come to.
   private static final class Trials {
     final Set<String> refusedBy = new HashSet<>();
+    final List<String> forgiven = new ArrayList<>();
     boolean right;
     boolean trying;
   }
@@ -74,6 +78,22 @@ final class Passwords {
         }
         if (!known.await(deadline.nanos(), TimeUnit.NANOSECONDS)) {
           return Turn.TOO_LATE;
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// A host that boots or shuts down refuses right passwords, too: each gets two more tries there.
+  void forgive(Target target) {
+    lock.lock();
+    try {
+      for (Trials trials : all.values()) {
+        if (trials.right
+            && Collections.frequency(trials.forgiven, target.login()) < MOST
+            && trials.refusedBy.remove(target.login())) {
+          trials.forgiven.add(target.login());
         }
       }
     } finally {

@@ -31,8 +31,8 @@ final class PortForward implements Host.Tunnel {
   private static final int CHUNK = 1 << 16;
   private static final int BACKLOG = 64;
 
-  private final Target target;
-  private final Supplier<ClientSession> session;
+  private volatile Target target;
+  private volatile Supplier<ClientSession> session;
   private final SshdSocketAddress behind;
   private final boolean once;
   private final ServerSocket server;
@@ -110,6 +110,12 @@ final class PortForward implements Host.Tunnel {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    sockets.forEach(PortForward::shut);
+  }
+
+  void moveTo(Target other, Supplier<ClientSession> ofOther) {
+    target = other;
+    session = ofOther;
     sockets.forEach(PortForward::shut);
   }
 

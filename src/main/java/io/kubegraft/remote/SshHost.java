@@ -102,7 +102,24 @@ final class SshHost implements Host {
   }
 
   /// A tunnel, whose connection stays as long as it does.
-  private record Held(Tunnel tunnel, Link.Use use) implements Tunnel {
+  private static final class Held implements Tunnel {
+    private final PortForward tunnel;
+    private volatile Link.Use use;
+
+    Held(PortForward tunnel, Link.Use use) {
+      this.tunnel = tunnel;
+      this.use = use;
+    }
+
+    @Override
+    public void moveTo(Host other) {
+      Link next = ((SshHost) other).link.get();
+      try (Link.Use _ = use) {
+        use = next.use();
+        tunnel.moveTo(next.target(), () -> next.session(Deadline.in(TUNNEL_DEADLINE)));
+      }
+    }
+
     @Override
     public int localPort() {
       return tunnel.localPort();
@@ -118,6 +135,11 @@ final class SshHost implements Host {
       tunnel.close();
       use.close();
     }
+  }
+
+  @Override
+  public void hangUp() {
+    link.get().drop();
   }
 
   /// Runs a script as the login user.

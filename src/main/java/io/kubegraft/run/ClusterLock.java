@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 /// No clock of a machine that kubegraft runs on counts. What is written into the Lease, and held
 /// against it, is the API server's time; how long a holder has not renewed it itself knows by a
 /// clock that nobody sets.
-public final class ClusterLock implements AutoCloseable {
+public final class ClusterLock implements RunLock {
   static final Duration LIFETIME = RunAtWork.LIFETIME;
   static final Duration RENEWAL = Duration.ofSeconds(15);
 
@@ -201,9 +201,10 @@ public final class ClusterLock implements AutoCloseable {
 
   /// Asked before a step is started: why the lock is no longer ours. Looks at it afresh, unless
   /// that was done a moment ago, and where the API doesn't answer goes by our time.
+  @Override
   public Optional<String> lost() {
     synchronized (this) {
-      if (time.nanos().getAsLong() - tried >= FRESH.toNanos()) {
+      if (time.nanos().getAsLong() - tried >= FRESH.toNanos() || (taken.isEmpty() && !held())) {
         renew();
       }
     }

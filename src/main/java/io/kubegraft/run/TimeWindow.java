@@ -3,6 +3,7 @@ package io.kubegraft.run;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TurnAction;
 import java.time.Duration;
@@ -71,6 +72,7 @@ public final class TimeWindow implements Brake, Consumer<Event> {
     Turn turn = Turn.of(step);
     if (step.action() instanceof TurnAction.Check
         || step.action() instanceof TurnAction.Uncordon
+        || step.action() instanceof RebootAction.Return
         || (begun.contains(turn) && step.part().phase().inTurn())) {
       return Optional.empty();
     }

@@ -12,13 +12,13 @@ import io.kubegraft.plan.RequiredServers;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Guard;
 import io.kubegraft.run.Lanes;
 import io.kubegraft.run.LiveVitals;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.RunFolder;
+import io.kubegraft.run.RunLock;
 import io.kubegraft.run.Watch;
 import io.kubegraft.time.Clock;
 import io.kubegraft.view.plan.PlanJson;
@@ -28,6 +28,7 @@ import io.kubegraft.view.text.Terminal;
 import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -74,7 +75,7 @@ public final class Change {
       }
       if (plan.steps().isEmpty()) {
         clearUp(session, planned.state(), locking);
-        return plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        return ended(session, plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
       }
       confirm();
       return run(session, planned, root, browser, locking);
@@ -121,7 +122,7 @@ public final class Change {
   }
 
   private void confirm() {
-    if (agreed.isEmpty()) {
+    if (agreed.isEmpty() && operation.needsConsent()) {
       Next yes = with("--yes").as("if the plan is what you want");
       consent()
           .ask(
@@ -137,7 +138,7 @@ public final class Change {
   private int run(Session session, Planned planned, Path root, Browser browser, Locking locking) {
     Operator operator = operated.operator();
     try (RecordedRun run = new RecordedRun(root, output, operator);
-        ClusterLock lock = locking.acquire(holder(run.id()));
+        RunLock lock = lock(session, planned.state(), locking, holder(run.id()));
         // Closed before the run's folder: so it shows the run's end, too.
         browser) {
       session.cluster().api().trialPods().deleteAll();
@@ -145,7 +146,7 @@ public final class Change {
       Plan plan = current.plan();
       if (plan.steps().isEmpty()) {
         Watching.clear(session, current.state());
-        return plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+        return ended(session, plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.FAILED);
       }
       run.begin(session.spec(), plan, Optional.of(() -> session.diagram(current.state())));
       browser.show(Routes.of(run.id()), output.people());
@@ -164,9 +165,28 @@ public final class Change {
             case STOPPED -> operation.stops().goesOn().apply(plan);
             default -> Next.apply();
           };
-      return run.end(
-          result, run.prove(session, result, watch.map(Watch::felt), goesOn), operator, lock::lost);
+      return ended(
+          session,
+          run.end(
+              result,
+              run.prove(session, result, watch.map(Watch::felt), goesOn),
+              operator,
+              lock::lost));
     }
+  }
+
+  private int ended(Session session, int exitCode) {
+    if (exitCode == ExitCode.OK) {
+      operation.ended(session);
+    }
+    return exitCode;
+  }
+
+  /// A full store takes no Lease, from no other run either.
+  private static RunLock lock(Session session, ClusterState state, Locking locking, String holder) {
+    return state.etcd().isFull()
+        ? new LateLock(session.fleet(), List.of(state.api().coordinator()), holder)
+        : locking.acquire(holder);
   }
 
   /// Time has passed since the plan was made: for a look at it, or for another run to end. Behind
@@ -194,11 +214,7 @@ public final class Change {
   }
 
   private RecordedRun.Means means(
-      Session session,
-      Planned planned,
-      LiveProbes probes,
-      ClusterLock lock,
-      Optional<Watch> watch) {
+      Session session, Planned planned, LiveProbes probes, RunLock lock, Optional<Watch> watch) {
     Plan plan = planned.plan();
     WorkFactory works =
         new WorkFactory(
@@ -207,7 +223,8 @@ public final class Change {
             CopyRoutes.of(plan.steps(), planned.state(), options.copyLimit()),
             probes,
             RequiredServers.down(plan, planned.state()),
-            host -> proxy(session, host));
+            host -> proxy(session, host),
+            operation.backupKey());
     return new RecordedRun.Means(
         session.fleet(),
         session.forks(),

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.Outage;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.problem.Problem;
+import java.util.Optional;
 
 /// No API server of the inventory can be read, so that there is nothing to plan from.
 public final class DownException extends RuntimeException {
@@ -14,10 +15,11 @@ public final class DownException extends RuntimeException {
   private final transient Outage outage;
   private final transient OutageAdvice advice;
 
-  DownException(ClusterSpec spec, Outage outage, CertificateSurvey certificates) {
+  DownException(
+      ClusterSpec spec, Outage outage, CertificateSurvey certificates, Optional<String> restoring) {
     this.spec = spec;
     this.outage = outage;
-    this.advice = OutageAdvice.of(spec, outage).with(certificates);
+    this.advice = OutageAdvice.of(spec, outage).with(certificates).during(restoring);
   }
 
   public Problem problem() {

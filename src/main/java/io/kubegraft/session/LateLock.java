@@ -1,9 +1,13 @@
 package io.kubegraft.session;
 
 import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.RecoveryAction;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.ClusterLock.LockedException;
+import io.kubegraft.run.RunLock;
 import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The cluster's lock for a run that begins while there is no API: it is taken as soon as an API
 /// server answers, so that no other run starts in the middle of this one.
-final class LateLock implements AutoCloseable {
+final class LateLock implements RunLock {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration FIRST_TRY = Duration.ofSeconds(3);
 
@@ -21,7 +25,8 @@ final class LateLock implements AutoCloseable {
   private final List<String> controlPlanes;
   private final String holder;
   private final CountDownLatch triedAll = new CountDownLatch(1);
-  private final Thread trying;
+  private Thread trying;
+  private volatile boolean closed;
   private volatile Optional<Held> held = Optional.empty();
   private volatile Optional<String> other = Optional.empty();
 
@@ -32,7 +37,7 @@ final class LateLock implements AutoCloseable {
     this.fleet = fleet;
     this.controlPlanes = controlPlanes;
     this.holder = holder;
-    this.trying = Thread.ofVirtual().name("kubegraft-late-lock").start(this::keepTrying);
+    this.trying = begin();
     // Where the API works, no step begins beside another run.
     try {
       boolean _ = triedAll.await(TimeLimits.stretched(FIRST_TRY).toMillis(), TimeUnit.MILLISECONDS);
@@ -43,7 +48,7 @@ final class LateLock implements AutoCloseable {
 
   private void keepTrying() {
     try {
-      while (held.isEmpty() && other.isEmpty()) {
+      while (!closed && held.isEmpty() && other.isEmpty()) {
         for (String host : controlPlanes) {
           if (held.isEmpty()) {
             attempt(host);
@@ -79,22 +84,44 @@ final class LateLock implements AutoCloseable {
     }
   }
 
-  /// Why no further step may start.
-  Optional<String> inTheWay() {
+  /// A restore replaces the store that has the Lease: it is given back before, and taken anew
+  /// afterwards.
+  synchronized void before(Step step) {
+    if (step.action() instanceof BackupAction.Stop
+        || step.action() instanceof BackupAction.Settle
+        || step.action() instanceof RecoveryAction.RestoreSnapshot) {
+      close();
+    } else if (closed
+        && (step.action() instanceof BackupAction.Serve
+            || step.action() instanceof RecoveryAction.Follow)) {
+      closed = false;
+      trying = begin();
+    }
+  }
+
+  private Thread begin() {
+    return Thread.ofVirtual().name("kubegraft-late-lock").start(this::keepTrying);
+  }
+
+  @Override
+  public Optional<String> lost() {
     return other.or(() ->
         held.filter(it -> !it.lock().held())
             .map(_ -> "the cluster's lock was lost: another run may be active"));
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     trying.interrupt();
     try {
       trying.join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    held.ifPresent(it -> {
+    Optional<Held> was = held;
+    held = Optional.empty();
+    was.ifPresent(it -> {
       it.lock().close();
       it.through().close();
     });

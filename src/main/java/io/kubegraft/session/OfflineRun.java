@@ -1,11 +1,13 @@
 package io.kubegraft.session;
 
+import io.kubegraft.backup.BackupKey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.OfflineWorkFactory;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -14,6 +16,10 @@ import io.kubegraft.run.Event;
 import io.kubegraft.run.Lanes;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.view.cluster.Proof;
+import io.kubegraft.view.plan.PlanJson;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.run.Views;
+import io.kubegraft.view.text.Terminal;
 import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +46,7 @@ public record OfflineRun(
   /// @param servers hosts on which an API server may come up
   /// @param before draws the cluster as it is, if that can be done
   /// @param then what is next when all is done
+  /// @param key of the backups that its steps read or write
   public record Confirmed(
       ClusterSpec spec,
       Fleet fleet,
@@ -47,7 +54,8 @@ public record OfflineRun(
       Supplier<Plan> again,
       List<String> servers,
       Optional<Supplier<Diagram>> before,
-      Next then) {}
+      Next then,
+      Optional<BackupKey> key) {}
 
   /// Nobody shall confirm a plan that can't be carried out for want of a place to keep it in.
   public static void tryOutFolder() {
@@ -69,10 +77,13 @@ public record OfflineRun(
       Optional<String> lost;
       try (LateLock lock =
           new LateLock(confirmed.fleet(), confirmed.servers(), who + ", run " + run.id())) {
-        result = run.carryOut(plan, Forecasts.past(), means(confirmed.fleet(), lock), Stops.NONE);
-        lost = lock.inTheWay();
+        result = run.carryOut(plan, Forecasts.past(), means(confirmed, lock), Stops.NONE);
+        lost = lock.lost();
       }
-      boolean done = result.outcome() == Event.Outcome.DONE;
+      // Hosts that were left out have their own advice; the same command might begin anew.
+      boolean done =
+          result.outcome() == Event.Outcome.DONE
+              || (run.didAllSteps() && plan.steps().getLast().action() instanceof BackupAction.End);
       Proof proof =
           run.proveFromAnOutage(
               () -> Session.open(inventory, ssh), result, done ? confirmed.then() : Next.apply());
@@ -81,14 +92,15 @@ public record OfflineRun(
   }
 
   /// Without a guard: every step looks at its own host right before it changes anything.
-  private RecordedRun.Means means(Fleet fleet, LateLock lock) {
+  private RecordedRun.Means means(Confirmed confirmed, LateLock lock) {
+    Fleet fleet = confirmed.fleet();
     return new RecordedRun.Means(
         fleet,
         ssh.forks(),
-        new OfflineWorkFactory(fleet)::workFor,
+        new OfflineWorkFactory(fleet, confirmed.key())::workFor,
         new Lanes(() -> Duration.ZERO),
-        lock::inTheWay,
-        _ -> {},
+        lock::lost,
+        lock::before,
         Optional.empty());
   }
 
@@ -116,5 +128,17 @@ public record OfflineRun(
           Next.applyWith("--plan").as("shows the new plan"));
     }
     return now;
+  }
+
+  public void show(Plan plan) {
+    output.print(format ->
+        switch (format) {
+          case TEXT ->
+              PlanText.render(
+                  plan,
+                  Views.look(Terminal.Stream.OUT, System.getenv(), operator),
+                  Optional.empty());
+          case JSON -> PlanJson.render(plan, operator, Optional.empty());
+        });
   }
 }

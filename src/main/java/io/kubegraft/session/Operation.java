@@ -1,9 +1,11 @@
 package io.kubegraft.session;
 
+import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Next;
+import java.util.Optional;
 import java.util.Set;
 
 /// One way to change a live cluster: what has to be known for it, and the plan that follows. {@link
@@ -45,6 +47,20 @@ public interface Operation<F> {
   default Next then(Plan plan) {
     return Next.none();
   }
+
+  /// Whether the operator is asked before it begins.
+  default boolean needsConsent() {
+    return true;
+  }
+
+  /// For its steps that write a backup. A plan holds no secret.
+  default Optional<BackupKey> backupKey() {
+    return Optional.empty();
+  }
+
+  /// Forgets by what a run would be continued. Called last of all, when everything is done and the
+  /// operator was told so.
+  default void ended(Session session) {}
 
   default Stops stops() {
     return Stops.NONE;

@@ -118,6 +118,10 @@ public final class RecordedRun implements AutoCloseable {
     }
   }
 
+  boolean didAllSteps() {
+    return log.undone().isEmpty();
+  }
+
   /// Reads the cluster once more.
   ///
   /// @param goesOn what is next

@@ -13,6 +13,7 @@ import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.run.Settling;
@@ -123,7 +124,8 @@ public final class Session implements AutoCloseable {
         throw new DownException(
             said.orElseGet(() -> LiveRoles.unseen(inventory)),
             e.outage(),
-            CertificateProbe.ofFiles(fleet, up, forks));
+            CertificateProbe.ofFiles(fleet, up, forks),
+            MemberDataProbe.restoring(fleet, up, forks));
       }
     } catch (RuntimeException e) {
       fleet.close();

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.StoreReport;
 import io.kubegraft.cluster.UrlHost;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
@@ -64,7 +65,8 @@ public final class StatusReading {
         Map.of(),
         SharedSurvey.endpointUse(session.cluster(), state)
             .flatMap(use -> SingleEndpoint.trouble(state, use)),
-        session.cluster().api().rotations().all());
+        session.cluster().api().rotations().all(),
+        StoreReport.NONE);
   }
 
   /// By member ID; where the inventory knows none, the address.

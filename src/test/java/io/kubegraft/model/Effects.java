@@ -12,14 +12,17 @@ import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
@@ -61,7 +64,7 @@ final class Effects {
     return new StepException(Code.NOT_WELL, why, Next.apply());
   }
 
-  private static void refuse(Optional<String> why) {
+  static void refuse(Optional<String> why) {
     why.ifPresent(what -> {
       throw failure(what);
     });
@@ -114,6 +117,13 @@ final class Effects {
       case EtcdAction action -> ofEtcd(action);
       case ControlPlaneAction action -> ofControlPlane(action);
       case RemovalAction action -> ofRemoval(action);
+      case BackupAction action -> new CareEffects(cluster, host, healthGate).of(action);
+      case StoreAction.PodLearner learner ->
+          List.of(
+              () -> addLearner(learner.name()),
+              () -> cluster.startMember(member(), learner.name()));
+      case StoreAction action -> new CareEffects(cluster, host, healthGate).of(action);
+      case RebootAction action -> new CareEffects(cluster, host, healthGate).of(action);
       case TurnAction action -> ofTurn(action);
       case UpgradeAction action -> ofUpgrade(action);
       case RecoveryAction action -> ofRecovery(action);

@@ -108,6 +108,8 @@ final class Laws {
         plan.steps().stream()
             // It restarts only API servers that nobody can use.
             .filter(step -> !(step.action() instanceof CertificateAction.Reviving))
+            // A restore stops all of them.
+            .filter(step -> !step.part().phase().name().startsWith("RESTORE"))
             .filter(step ->
                 switch (step.disrupts()) {
                   case Disruption.ChangesMembership _, Disruption.Stops _ -> true;

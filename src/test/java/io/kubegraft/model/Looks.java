@@ -3,6 +3,7 @@ package io.kubegraft.model;
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Derived;
+import io.kubegraft.cluster.EtcdAlarm;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.EtcdState;
@@ -57,7 +58,7 @@ import java.util.stream.Stream;
 /// What the surveys find in a {@link ModelCluster}. Only hosts that a planner names are looked at.
 final class Looks {
   private static final Health OFF = new Health.Unhealthy("no answer");
-  private static final Occupancy NO_PODS = new Occupancy(List.of(), Map.of(), List.of());
+  static final Occupancy NO_PODS = new Occupancy(List.of(), Map.of(), List.of());
   private static final Map<String, Reach> ALL_OPEN =
       Stream.concat(
               IntStream.range(20, 40).mapToObj(n -> "10.200.70." + n + ":6443"),
@@ -112,12 +113,13 @@ final class Looks {
     return seen.state().with(hosts);
   }
 
-  private static Problem unreachable(String host) {
+  static Problem unreachable(String host) {
     return new Problem(Code.SSH_UNREACHABLE, "no route to host", Next.on(host, "true"));
   }
 
   static EtcdState etcd(ModelCluster cluster) {
     Optional<Member> leader = cluster.leader();
+    Health up = cluster.full ? new Health.Unhealthy(EtcdAlarm.NOSPACE.inWords()) : Health.healthy();
     List<EtcdMember> members =
         cluster.members.stream()
             .map(member ->
@@ -128,7 +130,7 @@ final class Looks {
                     member.name.isEmpty() ? List.of() : List.of(member.host.clientUrl()),
                     member.learner,
                     leader.equals(Optional.of(member)),
-                    member.isUp() && leader.isPresent() ? Health.healthy() : OFF,
+                    member.isUp() && leader.isPresent() ? up : OFF,
                     1,
                     member.isUp() ? 1 : 0,
                     member.isUp() ? member.host.etcd : ""))

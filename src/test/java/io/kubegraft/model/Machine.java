@@ -1,10 +1,14 @@
 package io.kubegraft.model;
 
+import io.kubegraft.cluster.MemberData;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;
+import io.kubegraft.problem.Problem;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -59,6 +63,23 @@ final class Machine {
   String etcd = "";
   String memberName = "";
   List<String> peers = List.of();
+
+  /// Which history its member has; and those that were moved aside.
+  String history = "present";
+
+  final List<String> aside = new ArrayList<>();
+  boolean hasSnapshot;
+  boolean fragmented;
+  Optional<MemberData.RestoreMark> restore = Optional.empty();
+  Optional<String> rebuilt = Optional.empty();
+
+  /// The history that its kubelet has read.
+  String remembers = "present";
+
+  int boots;
+  boolean patched;
+  boolean rebootRequired;
+  List<Problem> bootObstacles = List.of();
 
   Machine(String name, int number) {
     this.name = name;

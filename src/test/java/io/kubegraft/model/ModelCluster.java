@@ -1,6 +1,7 @@
 package io.kubegraft.model;
 
 import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;
@@ -50,6 +51,13 @@ final class ModelCluster {
   String dns = UpgradeWorld.OLD_DNS;
 
   int snapshots;
+  boolean full;
+  long storeBytes = 1_000_000;
+
+  /// The history in each backup that was made.
+  final List<String> backups = new ArrayList<>();
+
+  final Map<String, RebootMark> reboots = new TreeMap<>();
 
   /// Whether the operator has a check, and with which version of the API servers it passed last.
   boolean checks;

@@ -10,6 +10,7 @@ import io.kubegraft.plan.RequiredServers;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -45,7 +46,7 @@ final class ModelRun implements Guard.Vitals {
   private final Plan plan;
   private final Set<String> leaving;
   private final List<String> log;
-  private final Optional<Machine> coordinator;
+  private Optional<Machine> coordinator;
 
   /// Nodes whose API servers the run relies on.
   private final Set<String> watched = new TreeSet<>();
@@ -199,6 +200,11 @@ final class ModelRun implements Guard.Vitals {
       public String act(Progress progress) {
         int first = changes;
         Laws.mayGoOn(cluster, step);
+        if (step.action() instanceof RebootAction.Reboot reboot && !reboot.others().isEmpty()) {
+          coordinator =
+              coordinator.map(it ->
+                  it.name.equals(step.host()) ? cluster.machine(reboot.others().getFirst()) : it);
+        }
         for (Runnable effect : effects) {
           if (changes == killedAt) {
             throw Effects.failure("killed");
@@ -212,7 +218,12 @@ final class ModelRun implements Guard.Vitals {
             boolean all = !(step.action() instanceof CertificateAction.Renew);
             assertThat(troubles(all)).as("not healthy when %s begins", step.id()).isEmpty();
           }
-          Laws.during(cluster, leaving, effect);
+          // A restore takes the API and the quorum away; its own laws are among its effects.
+          if (step.part().phase().name().startsWith("RESTORE")) {
+            effect.run();
+          } else {
+            Laws.during(cluster, leaving, effect);
+          }
           if (++changes == diesAt) {
             death.run();
           }

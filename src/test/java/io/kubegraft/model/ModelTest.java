@@ -7,6 +7,7 @@ import io.kubegraft.model.Task.Planned;
 import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
@@ -62,6 +63,17 @@ class ModelTest {
                 "rotate",
                 Task::rotate,
                 "rotation new-key round trust use drop restart-pods rewrite rotated"),
+            operation("backup", CareTasks::backup, "backup"),
+            operation(
+                "restore",
+                CareTasks::restore,
+                "restore-stage backup control-plane-off etcd-swap etcd-settle node-restart restored"),
+            operation("defrag", CareTasks::defrag, "snapshot compact defrag defrag-full disarm"),
+            operation(
+                "rebuild",
+                CareTasks::rebuild,
+                "etcd-aside etcd-remove learner pod-learner promote etcd-rebuilt"),
+            operation("reboot", CareTasks::reboot, "cordon drain run reboot return uncordon"),
             operation("recover", Task::recover, "stand-aside copy-data alone follow"))
         .filter(each ->
             ((Named<?>) each.get()[0])
@@ -153,7 +165,10 @@ class ModelTest {
   private static void withAFault(Task task, Planned planned, Random random, List<String> log) {
     ModelRun run = run(task, planned, log);
     int moment = 1 + random.nextInt(1 + planned.plan().steps().size() * 3 / 2);
-    if (!UpgradeWay.of(planned.plan()).versions().isEmpty() && random.nextInt(3) == 0) {
+    boolean reboots =
+        planned.plan().steps().stream().anyMatch(step -> step.action() instanceof RebootAction);
+    if ((reboots || !UpgradeWay.of(planned.plan()).versions().isEmpty())
+        && random.nextInt(3) == 0) {
       List<Machine> cordoned = task.cluster().machines(host -> host.cordoned);
       run.until(moment);
       run.carryOut(random);

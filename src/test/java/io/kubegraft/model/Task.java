@@ -61,7 +61,7 @@ record Task(
     Set<String> leaving,
     Supplier<Optional<Planned>> planner,
     Runnable reached) {
-  private static final Eviction EVICTION = new Eviction(false, false, 300);
+  static final Eviction EVICTION = new Eviction(false, false, 300);
   private static final UpgradeWorld FOLDER =
       new UpgradeWorld("v1.30.1")
           .has(
@@ -74,7 +74,7 @@ record Task(
   record Planned(Plan plan, Optional<ClusterState> state) {}
 
   /// As a session does: through the first control plane that answers, those that leave last.
-  private static <F> Task of(
+  static <F> Task of(
       ModelCluster cluster, Operation<F> operation, Function<Looks, F> survey, Runnable reached) {
     ClusterSpec spec = cluster.spec();
     return new Task(

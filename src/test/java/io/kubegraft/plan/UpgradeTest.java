@@ -1,6 +1,5 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.plan.step.Action;
 import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static io.kubegraft.plan.UpgradeWorld.pod;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Part;

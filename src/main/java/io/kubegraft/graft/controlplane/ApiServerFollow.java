@@ -53,25 +53,27 @@ public final class ApiServerFollow implements Work {
       progress.at("restarting the API server");
       pod.ask(action.etcdServers(), progress);
       progress.at("reading and writing through it");
-      prove(cluster, pod.port(), progress);
+      prove(host, cluster, pod.port(), progress);
       pod.awaitShown(cluster.api(), cluster.api()::apiServers, action.nodeName(), progress);
     }
     return "reads and writes work, with --etcd-servers=" + String.join(",", action.etcdServers());
   }
 
-  private void prove(LiveCluster cluster, int port, Progress progress) {
+  static void prove(Host host, LiveCluster cluster, int port, Progress progress) {
     try (ServerProbes probes = cluster.probes()) {
       ProbedApi api = probes.api("127.0.0.1", port);
       new Waiting(PROOF_LIMIT, PAUSE, progress)
           .until(
-              () -> missing("read", api.read(ANSWER)).or(() -> missing("write", api.write(ANSWER))),
+              () ->
+                  missing(host, "read", api.read(ANSWER))
+                      .or(() -> missing(host, "write", api.write(ANSWER))),
               Code.API_SERVER_UPDATE,
               Next.on(host.name(), "crictl ps -a --name kube-apiserver").thenApply());
       api.clean(ANSWER);
     }
   }
 
-  private Optional<String> missing(String what, Reply reply) {
+  private static Optional<String> missing(Host host, String what, Reply reply) {
     return switch (reply) {
       case Reply.Answered _ -> Optional.empty();
       case Reply.Failed(String why) ->

@@ -152,4 +152,22 @@ record EtcdEnv(String text) {
           .collect(Collectors.toList());
     }
   }
+
+  /// kubeadm's manifest for a member that joins these.
+  ///
+  /// @return empty unless it has one `--initial-cluster=` on a line of its own
+  static Optional<String> joining(String manifest, List<String> peers) {
+    Matcher list =
+        Pattern.compile("(?m)^( *- +)[\"']?--initial-cluster=.*$")
+            .matcher(
+                manifest.replaceAll(
+                    "(?m)^ *- +[\"']?--(initial-cluster-state=|force-new-cluster).*\\R", ""));
+    return list.results().count() != 1
+        ? Optional.empty()
+        : Optional.of(
+            list.replaceFirst(
+                "$1--initial-cluster="
+                    + Matcher.quoteReplacement(String.join(",", peers))
+                    + "\n$1--initial-cluster-state=existing"));
+  }
 }

@@ -227,7 +227,7 @@ public final class LearnerJoin implements Work {
                 throw obstacle;
               });
     }
-    EtcdPeerList.write(newcomer, env.withPeers(peers(id, members)));
+    EtcdPeerList.write(newcomer, env.withPeers(peers(id, action.name(), members)));
     // A voter's data are never marked: it votes as soon as it starts.
     if (members.stream().anyMatch(member -> member.id().equals(id) && member.learner())) {
       data.mark(id);
@@ -235,11 +235,11 @@ public final class LearnerJoin implements Work {
   }
 
   /// `name=peerUrl` of all; ours has no name yet.
-  private List<String> peers(String id, List<EtcdMember> members) {
+  static List<String> peers(String id, String name, List<EtcdMember> members) {
     return members.stream()
         .flatMap(member ->
             member.peerUrls().stream()
-                .map(url -> (member.id().equals(id) ? action.name() : member.name()) + "=" + url))
+                .map(url -> (member.id().equals(id) ? name : member.name()) + "=" + url))
         .sorted()
         .collect(Collectors.toList());
   }

@@ -43,4 +43,19 @@ public record MemberReload(Host host, EtcdApi etcd) {
     restart.await(version, next, progress);
     return inPod;
   }
+
+  /// Returns when a host may go away for a while, and its member does not lead.
+  ///
+  /// @param member its ID; empty for a host without one
+  public static void prepare(
+      EtcdApi etcd,
+      Optional<String> member,
+      Consumer<Work.Progress> servers,
+      Work.Progress progress) {
+    member.ifPresentOrElse(
+        id ->
+            new MemberRestart(etcd, id, "member " + id, servers)
+                .prepare(_ -> Optional.empty(), progress),
+        () -> servers.accept(progress));
+  }
 }

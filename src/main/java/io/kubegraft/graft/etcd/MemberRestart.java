@@ -49,7 +49,7 @@ record MemberRestart(EtcdApi etcd, String id, String name, Consumer<Progress> se
   }
 
   /// The newest takes over, and of those alike the one whose turn comes last.
-  private Optional<String> leading(EtcdState state) {
+  Optional<String> leading(EtcdState state) {
     if (own(state).filter(EtcdMember::leader).isEmpty()) {
       return Optional.empty();
     }

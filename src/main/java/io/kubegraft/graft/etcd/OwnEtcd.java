@@ -23,8 +23,16 @@ final class OwnEtcd {
 
   private final Host host;
 
+  private final Code code;
+
   OwnEtcd(Host host) {
+    this(host, Code.RECOVERY);
+  }
+
+  /// @param code of a failure
+  OwnEtcd(Host host, Code code) {
     this.host = host;
+    this.code = code;
   }
 
   Host host() {
@@ -35,13 +43,15 @@ final class OwnEtcd {
     Output output = host.run(script, limit);
     if (!output.ok()) {
       throw new StepException(
-          Code.RECOVERY,
+          code,
           host.name() + ": the step to " + output.script() + " failed: " + output.tail(),
           Next.on(
                   host.name(),
                   output.exit() == NO_SPACE || output.tail().contains("No space left")
                       ? "df -h; du -sh /var/backups/*"
-                      : "journalctl -u etcd -n 50")
+                      : host.read(EtcdEnv.PATH).isPresent()
+                          ? "journalctl -u etcd -n 50"
+                          : "tail -n 50 " + PodProgram.LOGS)
               .thenApply());
     }
     return output.stdout();

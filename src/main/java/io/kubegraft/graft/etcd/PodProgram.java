@@ -25,7 +25,7 @@ final class PodProgram implements MemberProgram {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Pattern IMAGE = Pattern.compile("(?m)^([ -]+image: *)\\S+$");
 
-  private static final String LOGS = "/var/log/pods/kube-system_etcd-*/etcd/*.log";
+  static final String LOGS = "/var/log/pods/kube-system_etcd-*/etcd/*.log";
 
   /// The first may find a port or the database still held by the old one.
   private static final int STARTS = 3;

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.etcd;
 
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.RecoveryAction.RestoreSnapshot;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
@@ -37,6 +38,13 @@ public final class SnapshotRestore implements Work {
                 LIMIT)
             .strip();
     LoneMember.start(etcd, action.folder(), action.name(), action.peerUrl(), progress);
+    // A snapshot has the alarms of its time, and the lock of the run that made it.
+    etcd.must(
+        Script.of("clear alarms and old locks", "graft/etcd/own.sh")
+            .then(
+                "ask alarm disarm; ask del /registry/leases/kube-system/kubegraft; rm -f "
+                    + BackupAction.SNAPSHOT),
+        LIMIT);
     return "%s is the only member, revision %s%s"
         .formatted(action.name(), LoneMember.proven(etcd, action.revision()).revision(), aside);
   }

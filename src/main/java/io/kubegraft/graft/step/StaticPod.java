@@ -144,21 +144,17 @@ public record StaticPod(Host host, String name) {
   /// judge.
   public void changeWithClientDown(String text, StaticPod client) {
     String next = "/etc/kubernetes/kubegraft-" + name + ".next";
-    String swap = "/var/lib/kubegraft/" + name + "-restart.sh";
+
     FileMode mode = host.modeOf(manifest(Code.NODE_FILE).path());
     host.write(next, text.getBytes(StandardCharsets.UTF_8), mode);
-    host.write(
-        swap,
-        script("change the manifest")
-            .with("next", next)
-            .with("client", client.name())
-            .file("graft/step/pod-swap.sh")
-            .text()
-            .getBytes(StandardCharsets.UTF_8),
-        mode);
-    host.must(
-        "systemd-run --quiet --wait --collect --unit kubegraft-%s /bin/sh %s".formatted(name, swap),
-        SWAP_LIMIT);
+    new DetachedScript(
+            host,
+            name,
+            script("change the manifest")
+                .with("next", next)
+                .with("client", client.name())
+                .file("graft/step/pod-swap.sh"))
+        .run(SWAP_LIMIT);
   }
 
   /// While another program changes the manifest: the same short gap as with a change of our own.

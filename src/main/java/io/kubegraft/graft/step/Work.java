@@ -1,5 +1,7 @@
 package io.kubegraft.graft.step;
 
+import java.util.function.Function;
+
 /// How one kind of step is done. Idempotent by construction: `check` looks whether there is nothing
 /// to do, `act` changes it, `verify` looks again. Each throws {@link StepException} or a
 /// `RemoteException` when it can't; nothing is ever swallowed.
@@ -20,6 +22,19 @@ public interface Work {
   /// Whether it only waits, so that breaking it off leaves nothing half done.
   default boolean onlyWaits() {
     return false;
+  }
+
+  /// A step that proves its effect as it goes, and may always be done again.
+  static Work of(Function<Progress, String> doing) {
+    return new Work() {
+      @Override
+      public String act(Progress progress) {
+        return doing.apply(progress);
+      }
+
+      @Override
+      public void verify(Progress progress) {}
+    };
   }
 
   /// Where a step tells how far it is.

@@ -244,6 +244,15 @@ public final class KubeApi implements AutoCloseable {
     return new ConfigMaps(client, once, atOnce, writes, patches);
   }
 
+  /// The UID of the namespace kube-system, which a cluster keeps for life.
+  public String clusterId() {
+    return client.namespaces().withName("kube-system").require().getMetadata().getUid();
+  }
+
+  public Reboots reboots() {
+    return new Reboots(client, once, writes);
+  }
+
   public Rotations rotations() {
     return new Rotations(client, once, writes);
   }

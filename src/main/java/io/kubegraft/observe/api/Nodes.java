@@ -43,6 +43,13 @@ public final class Nodes {
     return Optional.ofNullable(client.nodes().withName(name).get()).map(FromApi::node);
   }
 
+  /// As its kubelet has reported it.
+  public Optional<String> bootId(String name) {
+    return Optional.ofNullable(client.nodes().withName(name).get())
+        .map(node -> node.getStatus().getNodeInfo())
+        .map(info -> info.getBootID());
+  }
+
   /// Where API servers look for its kubelet.
   public int kubeletPort(String name) {
     return Optional.ofNullable(client.nodes().withName(name).get())

@@ -10,10 +10,12 @@ import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The pods of the cluster, for whoever empties a node.
 public final class Pods {
@@ -63,6 +65,47 @@ public final class Pods {
         .filter(pod -> !TrialPods.isOne(pod))
         .map(PodReader::pod)
         .toList();
+  }
+
+  /// A DaemonSet's pod on a node.
+  ///
+  /// @param started when the oldest of its containers did, by the node's clock; empty unless it is
+  ///   ready
+  public record Daemon(PodInfo pod, Optional<Instant> started) {
+    /// After a boot or a restore the API has what a kubelet said before it.
+    public boolean isReadySince(Instant time) {
+      return started.filter(it -> !it.isBefore(time)).isPresent();
+    }
+  }
+
+  public List<Daemon> daemonsOn(String node) {
+    return client
+        .pods()
+        .inAnyNamespace()
+        .withField("spec.nodeName", node)
+        .list()
+        .getItems()
+        .stream()
+        .map(pod ->
+            new Daemon(
+                PodReader.pod(pod),
+                FromApi.isReady(pod)
+                    ? pod.getStatus().getContainerStatuses().stream()
+                        .flatMap(container -> Stream.ofNullable(container.getState().getRunning()))
+                        .flatMap(running -> Stream.ofNullable(running.getStartedAt()))
+                        .map(Instant::parse)
+                        .min(Comparator.naturalOrder())
+                    : Optional.empty()))
+        .filter(daemon -> daemon.pod().isOfDaemonSet())
+        .toList();
+  }
+
+  /// No budget is asked.
+  public void delete(PodInfo pod) {
+    writes.to(
+        "Pod " + pod.fullName(),
+        Next.kubegraft("status"),
+        () -> once.pods().inNamespace(pod.namespace()).withName(pod.name()).delete());
   }
 
   /// Those that ask the API.

@@ -1,22 +1,17 @@
 package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
 import io.kubegraft.cluster.Reported;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
-import io.kubegraft.problem.Next;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The ConfigMaps in kube-system in which the cluster keeps how far a rotation is, and which pods
@@ -30,13 +25,11 @@ public final class Rotations {
   private static final String PODS = "podsBefore";
 
   private final KubernetesClient client;
-  private final KubernetesClient once;
-  private final Writes writes;
+  private final OwnMaps own;
 
   Rotations(KubernetesClient client, KubernetesClient once, Writes writes) {
     this.client = client;
-    this.once = once;
-    this.writes = writes;
+    this.own = new OwnMaps(client, once, writes, LABEL);
   }
 
   public List<Rotation> all() {
@@ -64,7 +57,7 @@ public final class Rotations {
           Code.ROTATION,
           "ConfigMap kube-system/%s was changed by hand, or written by a newer kubegraft"
               .formatted(Rotation.configMap(what)),
-          look(Rotation.configMap(what)));
+          OwnMaps.look(Rotation.configMap(what)));
     }
     return new Rotation(
         what,
@@ -78,7 +71,7 @@ public final class Rotations {
 
   /// @param anew whether all pods count as not restarted again
   public void save(Rotation rotation, boolean anew) {
-    change(
+    own.change(
         Rotation.configMap(rotation.what()),
         data -> {
           data.put("id", rotation.id());
@@ -95,52 +88,16 @@ public final class Rotations {
 
   /// Pods that were made until then have not read what is new.
   public Optional<Instant> podsBefore(String name) {
-    return Optional.ofNullable(named(client, name).get())
-        .map(map -> FromApi.orEmpty(map.getData()).get(PODS))
+    return Optional.ofNullable(own.data(name).get(PODS))
         .filter(seconds -> seconds.matches("\\d{1,12}"))
         .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
   }
 
   public void savePodsBefore(String name, Instant time) {
-    change(name, data -> data.put(PODS, Long.toString(time.getEpochSecond())));
+    own.change(name, data -> data.put(PODS, Long.toString(time.getEpochSecond())));
   }
 
   public void delete(String name) {
-    writes.to("ConfigMap kube-system/" + name, look(name), () -> named(once, name).delete());
-  }
-
-  private void change(String name, Consumer<Map<String, String>> change) {
-    writes.to(
-        "ConfigMap kube-system/" + name,
-        look(name),
-        () -> {
-          ConfigMap found = named(client, name).get();
-          ConfigMap map =
-              found != null
-                  ? found
-                  : new ConfigMapBuilder()
-                      .withNewMetadata()
-                      .withName(name)
-                      .addToLabels(LABEL, "")
-                      .endMetadata()
-                      .build();
-          Map<String, String> data = new TreeMap<>(FromApi.orEmpty(map.getData()));
-          change.accept(data);
-          map.setData(data);
-          Resource<ConfigMap> resource = once.configMaps().inNamespace("kube-system").resource(map);
-          if (found == null) {
-            resource.create();
-          } else {
-            resource.lockResourceVersion(found.getMetadata().getResourceVersion()).update();
-          }
-        });
-  }
-
-  private static Resource<ConfigMap> named(KubernetesClient client, String name) {
-    return client.configMaps().inNamespace("kube-system").withName(name);
-  }
-
-  private static Next look(String name) {
-    return Next.kubectl("-n kube-system get configmap " + name + " -o yaml");
+    own.delete(name);
   }
 }

@@ -6,11 +6,14 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Reported;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the answers of etcd's JSON gateway say. It writes 64-bit numbers as decimal strings and
@@ -94,6 +97,24 @@ final class EtcdAnswers {
                 .map(EtcdMember::name)
                 .findFirst()
                 .orElse("member " + id);
+  }
+
+  /// IDs of those that lead, while most of so many members follow another one.
+  static Set<String> strays(Map<String, JsonNode> statuses, int members) {
+    List<String> leaders =
+        statuses.values().stream().map(status -> status.path("leader").asText("0")).toList();
+    return statuses.entrySet().stream()
+        .filter(status -> {
+          String own = status.getValue().at("/header/member_id").asText();
+          return own.equals(status.getValue().path("leader").asText("0"))
+              && leaders.stream()
+                  .anyMatch(other ->
+                      !other.equals(own)
+                          && !other.equals("0")
+                          && Collections.frequency(leaders, other) > members / 2);
+        })
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /// Of the whole.

@@ -64,7 +64,7 @@ public final class EtcdApi implements AutoCloseable {
   /// the word, and answers with its own list.
   private static final String CONFIRMED = "{\"linearizable\":true}";
 
-  private static final String STATUS = "/v3/maintenance/status";
+  static final String STATUS = "/v3/maintenance/status";
   private static final String METRICS = "/metrics";
   private static final String VERSION = "/version";
   private static final String V2_KEYS = "/v2/keys/";
@@ -183,13 +183,25 @@ public final class EtcdApi implements AutoCloseable {
       Set<String> leaders = new TreeSet<>();
       List<EtcdMember> members = new ArrayList<>();
       List<EtcdMember> all = EtcdAnswers.members(list);
+      Set<String> strays = strays(all);
       for (EtcdMember listed : all) {
-        members.add(
-            unasked.contains(listed.id()) || listed.clientUrls().isEmpty()
-                ? listed
-                : member(listed, all, clusterIds, leaders));
+        if (strays.contains(listed.id())) {
+          members.add(
+              listed.with(
+                  new Health.Unhealthy(
+                      "it takes itself for the leader, and the majority follows another")));
+        } else {
+          members.add(
+              unasked.contains(listed.id()) || listed.clientUrls().isEmpty()
+                  ? listed
+                  : member(listed, all, clusterIds, leaders));
+        }
       }
-      seen = members.stream().flatMap(member -> member.clientUrls().stream()).toList();
+      seen =
+          members.stream()
+              .filter(member -> !strays.contains(member.id()))
+              .flatMap(member -> member.clientUrls().stream())
+              .toList();
       Health health = EtcdAnswers.health(clusterIds, leaders, members);
       return new EtcdState(
           clusterIds,
@@ -198,6 +210,24 @@ public final class EtcdApi implements AutoCloseable {
               ? new Health.Unhealthy(
                   "a majority of the members did not confirm the list of members")
               : health);
+    }
+
+    /// kubeadm's first member begins a cluster of its own when its data are lost. What it says of
+    /// members and leaders must not count.
+    private Set<String> strays(List<EtcdMember> all) {
+      Map<String, JsonNode> said = new HashMap<>();
+      for (EtcdMember member : all) {
+        try {
+          member.clientUrls().stream()
+              .limit(1)
+              .map(statuses::get)
+              .filter(Objects::nonNull)
+              .forEach(status -> said.put(member.id(), Calls.get(status)));
+        } catch (EtcdCallException _) {
+          // It is told as silent.
+        }
+      }
+      return EtcdAnswers.strays(said, all.size());
     }
 
     private EtcdMember member(
@@ -373,14 +403,18 @@ public final class EtcdApi implements AutoCloseable {
   /// @throws EtcdCallException if it doesn't answer
   public Set<String> connectedTo(EtcdMember member) {
     Set<String> ids = new TreeSet<>();
-    Matcher matcher = ACTIVE_PEER.matcher(exchange(door(member), METRICS, Optional.empty(), LIMIT));
+    Matcher matcher = ACTIVE_PEER.matcher(metrics(member));
     while (matcher.find()) {
       ids.add(matcher.group(1));
     }
     return ids;
   }
 
-  private static String door(EtcdMember member) {
+  String metrics(EtcdMember member) {
+    return exchange(door(member), METRICS, Optional.empty(), LIMIT);
+  }
+
+  static String door(EtcdMember member) {
     return member.clientUrls().stream()
         .findFirst()
         .orElseThrow(
@@ -414,7 +448,7 @@ public final class EtcdApi implements AutoCloseable {
     return call(endpoint, path, body, LIMIT);
   }
 
-  private JsonNode call(String endpoint, String path, String body, Duration limit) {
+  JsonNode call(String endpoint, String path, String body, Duration limit) {
     String answer = exchange(endpoint, path, Optional.of(body), limit);
     try {
       return JSON.readTree(answer);

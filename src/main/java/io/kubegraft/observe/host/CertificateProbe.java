@@ -2,18 +2,17 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.HostCertificate.Shown;
 import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.NameOrder;
 import io.kubegraft.cluster.Reported;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.Digests;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Problem;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
@@ -30,8 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -71,17 +68,8 @@ public final class CertificateProbe {
 
   private static CertificateSurvey survey(
       Fleet fleet, List<String> hosts, int forks, Function<Host, HostCertificates> reading) {
-    SortedMap<String, HostCertificates> read = new TreeMap<>(NameOrder.COUNTED);
-    SortedMap<String, Problem> unread = new TreeMap<>(NameOrder.COUNTED);
-    fleet
-        .each(hosts, forks, reading)
-        .forEach((name, outcome) -> {
-          switch (outcome) {
-            case Fleet.Outcome.Done<HostCertificates>(var found) -> read.put(name, found);
-            case Fleet.Outcome.Failed<HostCertificates>(var why) -> unread.put(name, why.problem());
-          }
-        });
-    return new CertificateSurvey(Instant.now().getEpochSecond(), read, unread);
+    HostAnswers<HostCertificates> answers = Answered.of(fleet, hosts, forks, reading);
+    return new CertificateSurvey(Instant.now().getEpochSecond(), answers.read(), answers.unread());
   }
 
   public static HostCertificates read(Host host) {

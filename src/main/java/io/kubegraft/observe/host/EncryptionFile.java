@@ -1,5 +1,6 @@
 package io.kubegraft.observe.host;
 
+import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.observe.call.Digests;
@@ -113,6 +114,45 @@ public final class EncryptionFile {
       }
     }
     return writers;
+  }
+
+  /// A digest of each way in which an API server with this file reads a value.
+  ///
+  /// @param text empty where it has no such file
+  public static List<String> readers(String text) {
+    if (text.isBlank()) {
+      return List.of(ControlPlaneKeys.IDENTITY);
+    }
+    List<String> readers = new ArrayList<>();
+    try {
+      for (Object entry : StaticPod.list(tree(text).get("resources"))) {
+        for (Object providers : StaticPod.list(StaticPod.map(entry).get("providers"))) {
+          StaticPod.map(providers)
+              .forEach((provider, settings) -> {
+                // A KMS has a name, and no keys here.
+                for (Object key :
+                    LOCAL.contains(String.valueOf(provider))
+                        ? StaticPod.list(StaticPod.map(settings).get("keys"))
+                        : Collections.singletonList(settings)) {
+                  readers.add(
+                      provider
+                          + ":"
+                          + StaticPod.map(key).get("name")
+                          + ":"
+                          + StaticPod.map(key).get("secret"));
+                }
+              });
+        }
+      }
+    } catch (IllegalArgumentException _) {
+      readers.add(text);
+    }
+    return readers.stream()
+        .map(it ->
+            it.startsWith("identity:")
+                ? ControlPlaneKeys.IDENTITY
+                : Digests.sha256(it.getBytes(StandardCharsets.UTF_8)))
+        .toList();
   }
 
   /// Of what it means, however it is written.

@@ -14,10 +14,7 @@ import io.kubegraft.session.Consent;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.OfflineRun;
 import io.kubegraft.session.RunSettings;
-import io.kubegraft.view.plan.PlanJson;
-import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.run.Views;
-import io.kubegraft.view.text.Terminal;
 import java.util.Optional;
 
 /// Brings back a cluster whose certificates have expired, by an {@link OfflineRun}.
@@ -29,7 +26,7 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
   public Shown plan() {
     CertificateSurvey found = hosts.survey();
     Plan plan = planFor(found);
-    show(plan);
+    run.show(plan);
     return new Shown(plan, CertificateProbe.fingerprint(found));
   }
 
@@ -46,7 +43,7 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
     Plan plan = planFor(found);
     agreed.ifPresent(saved -> saved.demand(plan, CertificateProbe.fingerprint(found)));
     if (run.output().format() == Views.Format.TEXT || plan.steps().isEmpty()) {
-      show(plan);
+      run.show(plan);
     }
     if (plan.steps().isEmpty()) {
       return plan.refusals().isEmpty() ? ExitCode.FAILED : ExitCode.REFUSED;
@@ -61,7 +58,8 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
             () -> planFor(hosts.survey()),
             found.controlPlanes(),
             Optional.empty(),
-            then(plan)),
+            then(plan),
+            Optional.empty()),
         browser);
   }
 
@@ -76,18 +74,5 @@ public record Revive(CertificateHosts hosts, RenewalRequest wanted, OfflineRun r
     return wanted.extension().isPresent()
         ? Next.apply().as("restarts the pods that have the old CA")
         : Next.kubegraft("certs").as("shows whether more is due");
-  }
-
-  private void show(Plan plan) {
-    run.output()
-        .print(format ->
-            switch (format) {
-              case TEXT ->
-                  PlanText.render(
-                      plan,
-                      Views.look(Terminal.Stream.OUT, System.getenv(), run.operator()),
-                      Optional.empty());
-              case JSON -> PlanJson.render(plan, run.operator(), Optional.empty());
-            });
   }
 }

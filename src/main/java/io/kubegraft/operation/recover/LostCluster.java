@@ -1,5 +1,6 @@
 package io.kubegraft.operation.recover;
 
+import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.cluster.Outage;
@@ -7,17 +8,23 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.observe.ControlPlaneKeysReader;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.observe.host.RemainsProbe;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.etcd.BackupFit;
+import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.plan.recovery.Recovery;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.StepSurvey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,21 +35,23 @@ public final class LostCluster implements AutoCloseable {
   private final ClusterSpec spec;
   private final SshFleet fleet;
   private final int forks;
+  private final Optional<BackupFit> backup;
 
-  private LostCluster(ClusterSpec spec, SshFleet fleet, int forks) {
+  private LostCluster(ClusterSpec spec, SshFleet fleet, int forks, Optional<BackupFit> backup) {
+    this.backup = backup;
     this.spec = spec;
     this.fleet = fleet;
     this.forks = forks;
   }
 
   /// Connects to nobody yet.
-  public static LostCluster of(Inventory inventory, HostLogins ssh) {
+  public static LostCluster of(Inventory inventory, HostLogins ssh, Optional<BackupFit> backup) {
     ClusterSpec spec = ClusterSpec.of(inventory);
     SshFleet fleet = ssh.fleet(inventory, core(spec));
     inventory.sidesteps().forEach(note -> System.err.println("Note: " + note));
     fleet.warmUp();
     KubeApi.warmUp();
-    return new LostCluster(spec, fleet, ssh.forks());
+    return new LostCluster(spec, fleet, ssh.forks(), backup);
   }
 
   /// Control planes and etcd hosts, by name.
@@ -79,16 +88,45 @@ public final class LostCluster implements AutoCloseable {
       etcd = e.outage().etcd();
     }
     EtcdSurvey survey = RemainsProbe.look(fleet, forks, etcd, core(spec), false);
-    if (Recovery.needsSnapshots(spec, survey)) {
+    boolean restores = Recovery.needsSnapshots(spec, survey);
+    if (restores && backup.isEmpty()) {
       survey = RemainsProbe.look(fleet, forks, etcd, core(spec), true);
     }
-    Recovery recovery = Recovery.of(spec, survey);
+    Recovery recovery = Recovery.of(spec, survey, backup.map(BackupFit::backup));
+    List<String> up = List.copyOf(survey.read().keySet());
+    boolean allUp = survey.silent().isEmpty();
     Plan plan =
-        Recovery.despite(
-                CertificateProbe.ofFiles(fleet, List.copyOf(survey.read().keySet()), forks))
+        Recovery.despite(CertificateProbe.ofFiles(fleet, up, forks))
+            .or(() ->
+                MemberDataProbe.restoring(fleet, up, forks)
+                    .filter(_ -> allUp)
+                    .map(OutageAdvice::unfinishedRestore))
             .map(Plan::refused)
             .orElse(recovery.plan(survey));
+    if (restores && backup.isPresent() && plan.refusals().isEmpty()) {
+      plan = fitting(plan, backup.get(), survey, recovery.home().orElseThrow());
+    }
     return new Judged(recovery, StepSurvey.admitted(plan, fleet, forks), survey, outage);
+  }
+
+  private Plan fitting(Plan plan, BackupFit fit, EtcdSurvey survey, String home) {
+    List<ControlPlaneKeys> planes =
+        survey.read().entrySet().stream()
+            .filter(host -> !host.getValue().apiServerAsks().isEmpty())
+            .map(host -> ControlPlaneKeysReader.read(fleet.host(host.getKey())))
+            .toList();
+    List<Refusal> refusals = new ArrayList<>(fit.refusals(planes));
+    MemberDataProbe.read(fleet.host(home))
+        .flatMap(member -> fit.newer("etcd", fit.backup().manifest().etcd(), member.version()))
+        .ifPresent(refusals::add);
+    return refusals.isEmpty()
+        ? new Plan(
+            plan.steps(),
+            refusals,
+            plan.leftOut(),
+            Stream.concat(plan.notes().stream(), fit.notes(planes).stream()).toList(),
+            plan.opens())
+        : Plan.refused(refusals);
   }
 
   ClusterSpec spec() {

@@ -1,48 +1,30 @@
 package io.kubegraft.operation.recover;
 
+import io.kubegraft.backup.BackupKey;
 import io.kubegraft.diagram.Diagram;
-import io.kubegraft.inventory.Inventory;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Operator;
 import io.kubegraft.session.Browser;
 import io.kubegraft.session.Consoles;
 import io.kubegraft.session.ExitCode;
-import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.OfflineRun;
-import io.kubegraft.session.OutputFormat;
 import io.kubegraft.session.RefusedException;
-import io.kubegraft.view.plan.PlanJson;
-import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.run.Views;
-import io.kubegraft.view.text.Terminal;
 import java.io.Console;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// A cluster that has lost its quorum for good goes on with what is left, by an {@link OfflineRun}.
-public final class Recover {
-  private final Inventory inventory;
-  private final HostLogins ssh;
-  private final OutputFormat output;
-  private final Operator operator;
-
-  /// Who goes on by `apply`, once the cluster works
-  private final Operator afterwards;
-
-  public Recover(Inventory inventory, HostLogins ssh, OutputFormat output, Operator operator) {
-    this.inventory = inventory;
-    this.ssh = ssh;
-    this.output = output;
-    this.operator = operator.changingBy("recover");
-    this.afterwards = operator;
-  }
+///
+/// @param key opens the backup
+public record Recover(OfflineRun run, Optional<BackupFit> backup, Optional<BackupKey> key) {
 
   /// Shows what is left, and the plan.
   public Plan plan() {
-    try (LostCluster cluster = LostCluster.of(inventory, ssh)) {
+    try (LostCluster cluster = LostCluster.of(run.inventory(), run.ssh(), backup)) {
       LostCluster.Judged judged = cluster.look();
       show(judged, true);
       return judged.plan();
@@ -53,32 +35,28 @@ public final class Recover {
   /// @return the exit code
   public int carryOut(Optional<String> confirmed) {
     OfflineRun.tryOutFolder();
-    try (LostCluster cluster = LostCluster.of(inventory, ssh)) {
+    try (LostCluster cluster = LostCluster.of(run.inventory(), run.ssh(), backup)) {
       LostCluster.Judged judged = cluster.look();
       show(judged, false);
       if (!judged.plan().refusals().isEmpty()) {
         return ExitCode.REFUSED;
       }
       confirm(judged.recovery().home().orElseThrow(), confirmed);
-      return run(cluster, judged);
+      return recover(cluster, judged);
     }
   }
 
   private void show(LostCluster.Judged judged, boolean planOnly) {
-    if (output.format() == Views.Format.JSON) {
+    if (run.output().format() == Views.Format.JSON) {
       if (planOnly || !judged.plan().refusals().isEmpty()) {
-        output.print(_ -> PlanJson.render(judged.plan(), operator, Optional.empty()));
+        run.show(judged.plan());
       }
       return;
     }
     System.out.println("What is left of the cluster:");
     judged.recovery().found().forEach(line -> System.out.println("  " + line));
     System.out.println();
-    output.print(_ ->
-        PlanText.render(
-            judged.plan(),
-            Views.look(Terminal.Stream.OUT, System.getenv(), operator),
-            Optional.empty()));
+    run.show(judged.plan());
   }
 
   private void confirm(String home, Optional<String> confirmed) {
@@ -94,7 +72,7 @@ public final class Recover {
       return;
     }
     Optional<Console> console = Consoles.terminal();
-    if (output.format() == Views.Format.JSON || console.isEmpty()) {
+    if (run.output().format() == Views.Format.JSON || console.isEmpty()) {
       throw new RefusedException(
           Code.NOT_CONFIRMED,
           "there is no terminal to ask for confirmation. Nothing was changed",
@@ -113,18 +91,18 @@ public final class Recover {
     }
   }
 
-  private int run(LostCluster cluster, LostCluster.Judged judged) {
-    return new OfflineRun(inventory, ssh, output, operator, afterwards)
-        .carryOut(
-            new OfflineRun.Confirmed(
-                cluster.spec(),
-                cluster.fleet(),
-                judged.plan(),
-                () -> cluster.look().plan(),
-                servers(judged),
-                judged.outage().map(outage -> () -> Diagram.of(cluster.spec(), outage)),
-                judged.recovery().then()),
-            Browser.notWanted());
+  private int recover(LostCluster cluster, LostCluster.Judged judged) {
+    return run.carryOut(
+        new OfflineRun.Confirmed(
+            cluster.spec(),
+            cluster.fleet(),
+            judged.plan(),
+            () -> cluster.look().plan(),
+            servers(judged),
+            judged.outage().map(outage -> () -> Diagram.of(cluster.spec(), outage)),
+            judged.recovery().then(),
+            key),
+        Browser.notWanted());
   }
 
   private static List<String> servers(LostCluster.Judged judged) {

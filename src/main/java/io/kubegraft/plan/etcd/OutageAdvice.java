@@ -7,8 +7,10 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +45,23 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
             Next.kubegraft("certs")
                 .as("lists them all")
                 .then(Next.kubegraft("certs renew").as("brings the cluster back")));
+  }
+
+  /// Members that are started by hand in the middle of a restore may have different data.
+  ///
+  /// @param restoring the backup for which control planes are stopped
+  public OutageAdvice during(Optional<String> restoring) {
+    return restoring
+        .map(OutageAdvice::unfinishedRestore)
+        .map(it -> new OutageAdvice(it.code(), it.what(), facts, it.next()))
+        .orElse(this);
+  }
+
+  public static Refusal unfinishedRestore(String file) {
+    return new Refusal(
+        Code.RESTORE,
+        "a restore has stopped the control planes, and has not ended",
+        Next.kubegraft("restore " + Shell.word(file)).as("continues it, unless it still runs"));
   }
 
   public List<String> all() {
@@ -174,6 +193,9 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
 
     private Next next() {
       Next then = Next.kubegraft("status").as("check again afterwards");
+      if (outage.etcd().isFull() && gone.isEmpty()) {
+        return SickMembers.DEFRAG;
+      }
       if (quorumLost()) {
         List<String> hosts =
             gone.stream()

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 /// 6. A worker joins while etcd serves: one cluster ID, one leader, a quorum of healthy voters. Who
 ///    else is down makes no difference to it.
 /// 7. A member is restarted only while every member is healthy and has a vote.
+/// 8. A member is built anew only while all others are healthy voters, and a quorum without it.
 ///
 /// Each question is answered by what is in the way, empty if nothing is.
 public final class QuorumRule {
@@ -133,6 +134,14 @@ public final class QuorumRule {
     return byId(state, memberId).isEmpty()
         ? Optional.of("there is no member " + memberId)
         : sound(state, Optional.empty());
+  }
+
+  /// Whether a member may be stopped and lose its data.
+  public static Optional<String> mayRebuild(EtcdState state, String memberId) {
+    EtcdState others = state.without(Set.of(memberId));
+    return oneClusterAndLeader(state)
+        .or(() -> sound(state.afterRemovalOf(Set.of(memberId)), Optional.empty()))
+        .or(() -> quorumLacks(others, EtcdShape.of(state)));
   }
 
   /// Whether etcd serves well enough for a worker to be added.

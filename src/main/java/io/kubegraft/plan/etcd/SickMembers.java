@@ -15,8 +15,11 @@ import java.util.Optional;
 
 /// Which members of etcd are not well, on which hosts, and what to do about each.
 public final class SickMembers {
-  private static final String COMPACT =
-      "compact $(etcdctl endpoint status -w json | sed \"s/.*revision..//;s/,.*//\")";
+  public static final Next DEFRAG =
+      Next.kubegraft("defrag").as("gives unused space back, and clears the alarm NOSPACE");
+  public static final Next DEEP =
+      Next.kubegraft("status --deep")
+          .as("tells whether a member's data are lost, damaged or different");
 
   private final ClusterSpec spec;
   private final ClusterState state;
@@ -102,7 +105,7 @@ public final class SickMembers {
             .filter(node -> node.ready().isHealthy())
             .isPresent();
     return on
-        ? new EtcdCommands(state).start(host)
+        ? new EtcdCommands(state).start(host).then(DEEP)
         : Next.words("switch on " + host)
             .then(
                 Next.kubegraft("remove " + host + " --offline")
@@ -122,14 +125,9 @@ public final class SickMembers {
   /// @param host on which a member is
   public static Next disarming(EtcdAlarm alarm, String host, EtcdCommands etcd) {
     return switch (alarm) {
-      case NOSPACE ->
-          etcd.ctl(host, COMPACT)
-              .then(etcd.ctl(host, "defrag --cluster"))
-              .then(etcd.ctl(host, "alarm disarm"));
+      case NOSPACE -> DEFRAG;
       case CORRUPT ->
-          etcd.ctl(host, "endpoint hashkv --cluster -w table")
-              .as("shows whose data differ: remove that member, and add it again")
-              .then(etcd.ctl(host, "alarm disarm").as("afterwards"));
+          etcd.ctl(host, "alarm disarm").as("etcd answers again, the odd member too").then(DEEP);
     };
   }
 }

@@ -21,6 +21,16 @@ public final class Snapshots {
 
   private Snapshots() {}
 
+  /// Of one member, for a planner that knows its host.
+  public static EtcdAction.Snapshot of(EtcdMember member) {
+    return new EtcdAction.Snapshot(
+        member.name(),
+        EtcdHosts.clientUrl(member).orElse(member.clientUrls().getFirst()),
+        FOLDER,
+        KEPT,
+        Optional.empty());
+  }
+
   /// The one that new members wait for.
   static Optional<Step> beforeAdding(
       StepList.Section section, ClusterSpec spec, ClusterState state, Collection<Step> checked) {

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.recovery;
 
+import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.EtcdState;
@@ -68,7 +69,12 @@ public record Recovery(
   }
 
   public static Recovery of(ClusterSpec spec, EtcdSurvey survey) {
-    return new Judge(spec, survey).judge();
+    return of(spec, survey, Optional.empty());
+  }
+
+  /// @param backup taken in the place of the hosts' snapshots
+  public static Recovery of(ClusterSpec spec, EtcdSurvey survey, Optional<BackupContents> backup) {
+    return new Judge(spec, survey).judge(backup);
   }
 
   /// Whether the way leads through a snapshot, so that they have to be opened first.
@@ -97,7 +103,7 @@ public record Recovery(
       this.voters = Voters.of(survey);
     }
 
-    Recovery judge() {
+    Recovery judge(Optional<BackupContents> backup) {
       Optional<Refusal> refusal = certain();
       if (refusal.isPresent()) {
         return refused(refusal.get());
@@ -113,7 +119,9 @@ public record Recovery(
       if (alive.size() >= voters.quorum()) {
         return refused(startThem(List.copyOf(alive.keySet())));
       }
-      return alive.isEmpty() ? fromSnapshot() : fromMember(alive);
+      return alive.isEmpty()
+          ? backup.flatMap(this::fromBackup).orElseGet(this::fromSnapshot)
+          : fromMember(alive, backup);
     }
 
     /// What must be known before anything else is asked.
@@ -240,7 +248,7 @@ public record Recovery(
                       .as("if the data of one are damaged, move its folder aside and recover")));
     }
 
-    private Recovery fromMember(Map<String, EtcdRemains> alive) {
+    private Recovery fromMember(Map<String, EtcdRemains> alive, Optional<BackupContents> backup) {
       List<String> unknown =
           alive.entrySet().stream()
               .filter(
@@ -272,6 +280,11 @@ public record Recovery(
             RecoverySteps.noRoom(best.getKey(), member.folder(), data.bytes(), data.room()));
       }
       List<Note> notes = new ArrayList<>();
+      backup.ifPresent(it ->
+          notes.add(
+              new Note(
+                  it.file()
+                      + " is not used, because a member has its data. To go back to it, use `kubegraft restore` afterwards")));
       notes.add(
           new Note(
               "writes of the last moments that only reached the lost members are gone; all others"
@@ -321,14 +334,47 @@ public record Recovery(
       return open(
           new RecoverySteps(spec, survey, kept.host()).restored(kept.snapshot()),
           kept.host(),
-          List.of(
-              new Note(
-                  "everything that was written after %s (revision %s) is lost"
-                      .formatted(kept.snapshot().taken(), kept.snapshot().revision().orElse(0L))),
-              new Note(
-                  "after the run, restart the kubelet on every node, so that it reads the cluster"
-                      + " anew: systemctl restart kubelet")),
+          lostSince(kept.snapshot().taken(), kept.snapshot().revision().orElse(0L)),
           kept.member().signs());
+    }
+
+    private static List<Note> lostSince(String taken, long revision) {
+      return List.of(
+          new Note(
+              "everything that was written after %s (revision %s) is lost"
+                  .formatted(taken, revision)),
+          new Note(
+              "after the run, restart the kubelet on every node, so that it reads the cluster anew: systemctl restart kubelet"));
+    }
+
+    private Optional<Recovery> fromBackup(BackupContents backup) {
+      String taken = backup.manifest().taken().replace('T', ' ').replace("Z", " UTC");
+      List<Note> notes = new ArrayList<>(lostSince(taken, backup.manifest().revision()));
+      survey
+          .read()
+          .forEach((host, remains) ->
+              remains.snapshots().stream()
+                  .limit(1)
+                  .filter(it -> it.taken().compareTo(taken) > 0)
+                  .forEach(it ->
+                      notes.add(
+                          new Note(
+                              "%s has a newer snapshot, of %s: without --backup it is used"
+                                  .formatted(host, it.taken())))));
+      return newerAside(taken)
+          .map(this::refused)
+          .or(() ->
+              survey.read().entrySet().stream()
+                  .filter(host -> host.getValue().member().isPresent())
+                  .min(
+                      Comparator.comparing(
+                          host -> !host.getValue().member().orElseThrow().opensSnapshots()))
+                  .map(host ->
+                      open(
+                          new RecoverySteps(spec, survey, host.getKey()).restored(backup),
+                          host.getKey(),
+                          notes,
+                          host.getValue().member().orElseThrow().signs())));
     }
 
     /// Data that an earlier recovery has moved aside, and that did not come to its end.

@@ -1,9 +1,11 @@
 package io.kubegraft.plan.recovery;
 
+import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RecoveryAction;
@@ -66,6 +68,28 @@ final class RecoverySteps {
   }
 
   List<Step> restored(EtcdRemains.Snapshot snapshot) {
+    return restored(
+        snapshot.path(),
+        snapshot.revision().orElse(0L),
+        "it is the newest snapshot that is in order",
+        List.of());
+  }
+
+  List<Step> restored(BackupContents backup) {
+    Step sent =
+        steps
+            .in(Phase.ETCD)
+            .add(
+                home,
+                new BackupAction.Send(
+                    backup.file(), backup.manifest().id(), backup.snapshotBytes()),
+                "you asked for it (--backup)",
+                List.of());
+    return restored(
+        BackupAction.SNAPSHOT, backup.manifest().revision(), "it is the backup's", List.of(sent));
+  }
+
+  private List<Step> restored(String path, long revision, String why, List<Step> after) {
     Step restored =
         steps
             .in(Phase.ETCD)
@@ -76,10 +100,10 @@ final class RecoverySteps {
                     member.peerUrl(),
                     member.clientUrl(),
                     member.folder(),
-                    snapshot.path(),
-                    snapshot.revision().orElse(0L)),
-                "no member's data are left, and it is the newest snapshot that is in order",
-                standAside(List.of()));
+                    path,
+                    revision),
+                "no member's data are left, and " + why,
+                standAside(after));
     return follow(List.of(restored), true);
   }
 

@@ -11,8 +11,10 @@ import io.kubegraft.plan.host.Addresses;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,6 +93,17 @@ public final class EtcdHosts {
     return spec.hosts().stream()
         .filter(host -> memberAt(host, state).map(EtcdMember::id).equals(Optional.of(member.id())))
         .min(Comparator.comparing(HostSpec::name));
+  }
+
+  /// Inventory names by member ID.
+  public static Map<String, String> byMember(ClusterSpec spec, ClusterState state) {
+    Map<String, String> hosts = new TreeMap<>();
+    state
+        .etcd()
+        .members()
+        .forEach(member ->
+            hostOf(member, spec, state).ifPresent(host -> hosts.put(member.id(), host.name())));
+    return hosts;
   }
 
   /// Members whose hosts the inventory doesn't have.

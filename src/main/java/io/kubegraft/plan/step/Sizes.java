@@ -1,5 +1,6 @@
 package io.kubegraft.plan.step;
 
+import io.kubegraft.cluster.StoreSize;
 import java.util.Locale;
 
 /// Sizes for the eye, in decimal units as disks and networks have them.
@@ -20,5 +21,13 @@ public final class Sizes {
       return bytes / 1_000_000 + " MB";
     }
     return String.format(Locale.ROOT, "%.1f GB", bytes / 1e9);
+  }
+
+  public static String inWords(StoreSize store) {
+    return inWords(store.bytes())
+        + (store.quota() > 0 ? " of a quota of " + inWords(store.quota()) : "")
+        + ", "
+        + inWords(store.used())
+        + " in use";
   }
 }

@@ -38,6 +38,7 @@ public final class StatusJson {
     etcd.set("clusterIds", Json.array(Names.sorted(cluster.etcd().clusterIds())));
     etcd.set("health", Json.health(cluster.etcd().health()));
     quorum(etcd, cluster.etcd());
+    new StoreText(status).json(etcd);
     ArrayNode members = etcd.putArray("members");
     cluster.etcd().members().forEach(member -> members.add(member(status, member)));
     ArrayNode servers = node.putArray("apiServers");

@@ -27,6 +27,7 @@ final class StatusNext {
           Next.kubegraft("certs").as("lists all certificates").then(Next.kubegraft("certs renew")));
     }
     alarm(status).forEach(all::add);
+    all.add(new StoreText(status).next());
     members(status).limit(EACH).forEach(all::add);
     servers(status).limit(EACH).forEach(all::add);
     List<String> down =
@@ -96,6 +97,7 @@ final class StatusNext {
     return status.cluster().etcd().members().stream()
         .filter(member -> !member.health().isHealthy() && !member.learner())
         .filter(member -> EtcdAlarm.in(member.health()).isEmpty())
+        .filter(member -> status.store().broken(member, status.cluster().etcd()).isEmpty())
         .flatMap(member ->
             status.membersNotInInventory().stream()
                     .anyMatch(text -> text.startsWith(member.name() + " at "))
@@ -103,7 +105,13 @@ final class StatusNext {
                     Next.kubegraft("remove " + member.name() + " --offline")
                         .as("only if its machine is lost"))
                 : Stream.ofNullable(status.memberHosts().get(member.id()))
-                    .map(host -> new EtcdCommands(status.cluster()).look(host)));
+                    .map(host ->
+                        new EtcdCommands(status.cluster())
+                            .look(host)
+                            .then(
+                                status.derived().hosts().isEmpty()
+                                    ? SickMembers.DEEP
+                                    : Next.none())));
   }
 
   private static Stream<Next> servers(StatusText.Status status) {

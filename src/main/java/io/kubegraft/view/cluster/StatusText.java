@@ -10,6 +10,8 @@ import io.kubegraft.cluster.Lack;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.RunAtWork;
+import io.kubegraft.cluster.StoreHashes;
+import io.kubegraft.cluster.StoreReport;
 import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.etcd.EtcdFaultTolerance;
@@ -62,7 +64,8 @@ public final class StatusText {
       Instant now,
       Map<String, Optional<List<Lack>>> lacks,
       Optional<String> endpointTrouble,
-      List<Rotation> rotations) {
+      List<Rotation> rotations,
+      StoreReport store) {
     /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
@@ -84,7 +87,8 @@ public final class StatusText {
           now,
           Map.of(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          StoreReport.NONE);
     }
 
     public Status {
@@ -96,6 +100,10 @@ public final class StatusText {
     }
 
     public Status with(Map<String, Optional<List<Lack>>> found) {
+      return with(found, store);
+    }
+
+    public Status with(Map<String, Optional<List<Lack>>> found, StoreReport data) {
       return new Status(
           cluster,
           derived,
@@ -107,7 +115,8 @@ public final class StatusText {
           now,
           found,
           endpointTrouble,
-          rotations);
+          rotations,
+          data);
     }
 
     /// What a run began and has not finished.
@@ -121,7 +130,8 @@ public final class StatusText {
           && cluster.etcd().health().isHealthy()
           && derived.apiServers().values().stream().allMatch(answer -> answer.ready().isHealthy())
           && cluster.nodes().stream().allMatch(node -> node.ready().isHealthy())
-          && unfinished().isEmpty();
+          && unfinished().isEmpty()
+          && store.hashes().filter(StoreHashes::differ).isEmpty();
     }
 
     List<Drift> drifts() {
@@ -165,6 +175,7 @@ public final class StatusText {
     }
     page.gap();
     members(status);
+    new StoreText(status).show(page, look);
     page.gap();
     nodes(status);
 

@@ -5,7 +5,7 @@
 look() {
   if [ -e "$d/$mark" ]; then echo "marked $(cat "$d/$mark")"
   elif [ ! -e "$d" ]; then echo empty
-  elif find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '.kubegraft-*' \
+  elif find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '*.before-*' ! -name 'member?*' ! -name '.kubegraft-*' \
     | grep -q .; then echo other
   else echo empty
   fi
@@ -22,6 +22,9 @@ mark_as() {
 clear_marked() {
   set -eu
   [ -e "$d/$mark" ] || exit 0
-  find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name "$mark" -exec rm -rf {} +
+  # What was moved aside is not a learner's.
+  set --
+  [ "$mark" != .kubegraft-learner ] || set -- ! -name '*.before-*' ! -name 'member?*'
+  find "$d/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name "$mark" "$@" -exec rm -rf {} +
   rm -f "$d/$mark"
 }

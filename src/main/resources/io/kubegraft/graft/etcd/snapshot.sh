@@ -4,12 +4,12 @@
 : "${folder?}" "${url?}" "${keep?}" "${upgrade?}" "${seconds?}"
 . ../../observe/host/room.sh
 . ../../observe/host/etcd-kind.sh
+. ./save.sh
 set -eu
 umask 077
 etcd_tools
 etcd_client
 export ETCDCTL_ENDPOINTS="$url"
-field() { echo "$1" | sed -n "s/.*\"$2\":\([0-9]*\).*/\1/p"; }
 ours() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*\.db$' | sort -r; }
 firsts() { ls -1 "$folder" | grep '^etcd-[0-9TZ]*-rev[0-9]*-before-[0-9.]*\.db$' | sort -r; }
 before=$("$etcdctl" endpoint status -w json)
@@ -39,25 +39,7 @@ if [ "$free" -lt "$needed" ]; then
   exit 1
 fi
 t=$folder/.etcd-$(date -u +%Y%m%dT%H%M%SZ)
-saving=
-trap 'if [ -n "$saving" ]; then kill "$saving" 2>/dev/null || :; wait "$saving" || :; fi; rm -f "$t" "$t.part"' EXIT
-trap 'exit 143' TERM HUP INT
-# No `timeout` in between: told to end while it starts the command, it would leave that running.
-"$etcdctl" snapshot save "$t" >/dev/null &
-saving=$!
-end=$(($(date +%s) + seconds))
-while kill -0 "$saving" 2>/dev/null; do
-  # It would wait for ever for a member that has died meanwhile.
-  if [ "$(date +%s)" -ge "$end" ]; then echo "late now"; exit 1; fi
-  # Others write there, too.
-  if [ "$(room_free "$folder")" -lt "$ROOM_LEAST" ]; then echo "full now"; exit 1; fi
-  sleep 0.2
-done
-code=0
-wait "$saving" || code=$?
-saving=
-if [ $code -ne 0 ]; then echo "code $code"; exit 1; fi
-chmod 600 "$t"
+save_snapshot "$t" "$seconds"
 size=$(stat -c %s "$t")
 echo "size $size"
 tool=${etcdutl:-$etcdctl}

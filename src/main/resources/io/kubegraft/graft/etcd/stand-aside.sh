@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # Stops etcd for good, and moves its data aside.
 . ./own.sh
+. ./move-aside.sh
 etcd_stop
 etcd_disable
-. ./move-aside.sh
+move_aside recovery
 echo "${aside:+data moved to $aside; }etcd is stopped"

@@ -54,6 +54,8 @@ etcd_client() {
   ETCDCTL_ENDPOINTS=${ETCD_ADVERTISE_CLIENT_URLS%%,*}
   set +a
 }
+# field JSON NAME: a number in what etcdctl has said.
+field() { echo "$1" | sed -n "s/.*\"$2\":\(-\{0,1\}[0-9]*\).*/\1/p"; }
 # Where its pod doesn't run, containerd shows the image that the manifest names, read-only, until etcd_unmount. Any
 # other etcd among containerd's layers may be a workload's.
 etcd_mount() {

@@ -13,6 +13,9 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.RunAtWork;
+import io.kubegraft.cluster.StoreHashes;
+import io.kubegraft.cluster.StoreReport;
+import io.kubegraft.cluster.StoreSize;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.view.Golden;
 import io.kubegraft.view.SampleClusters;
@@ -27,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusTextTest {
   private static final StatusText.Status GOOD =
@@ -67,7 +72,8 @@ class StatusTextTest {
                 GOOD.now(),
                 Map.of(),
                 Optional.of("a:6443 leads only to n1"),
-                List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())))
+                List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())),
+                StoreReport.NONE)
             .with(Map.of());
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 leads");
@@ -281,5 +287,43 @@ class StatusTextTest {
   private static Derived.Certificate certificate(Duration left) {
     return new Derived.Certificate(
         Set.of("k8s-node1", "10.200.70.11"), SampleClusters.NOW.plus(left));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1700, 1600, nears its quota",
+    "900, 100, is mostly empty",
+    "900, 800, ''",
+    "50, 1, ''"
+  })
+  void aStoreIsSpokenOfOnlyWhenSomethingIsToBeDone(long mb, long used, String words) {
+    StatusText.Status status =
+        GOOD.with(
+            Map.of(),
+            new StoreReport(
+                Map.of(
+                    GOOD.cluster().etcd().members().getFirst().id(),
+                    new StoreSize(mb << 20, used << 20, 2L << 30)),
+                List.of(),
+                Optional.empty(),
+                Map.of()));
+    String text = StatusText.render(status, Look.plain());
+    assertThat(text).contains(words);
+    assertThat(text.contains("kubegraft defrag")).isEqualTo(!words.isEmpty());
+    assertThat(status.isHealthy()).isTrue();
+  }
+
+  @Test
+  void membersWithDifferentDataAreNotHealthy() {
+    StatusText.Status status =
+        GOOD.with(
+            Map.of(),
+            new StoreReport(
+                Map.of(),
+                List.of(),
+                Optional.of(new StoreHashes(7, Map.of("a", "1", "b", "2"))),
+                Map.of()));
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(StatusJson.render(status)).containsPattern("\"same\" ?: ?false");
   }
 }

@@ -1,0 +1,82 @@
+package io.kubegraft.graft.node;
+
+import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.Waiting;
+import io.kubegraft.graft.step.Work.Progress;
+import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.api.Leases;
+import io.kubegraft.observe.api.Pods;
+import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.remote.Host;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Restarts a node's kubelet and kube-proxy after a restore: both remember what etcd no longer
+/// knows. The Node object is from the past, so only what is newer than the restart proves anything.
+public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode action) {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final String PROXY = "kube-system/kube-proxy";
+
+  public String restart(Progress progress) {
+    String node = action.nodeName();
+    Instant since =
+        Instant.ofEpochSecond(
+            Long.parseLong(
+                host.must(
+                        (action.kubelet()
+                                ? "systemctl reset-failed kubelet.service; systemctl restart kubelet.service && "
+                                : "")
+                            + "date +%s",
+                        LIMIT)
+                    .strip()));
+    Waiting waiting = new Waiting(LIMIT, Duration.ofSeconds(1), progress);
+    try (LiveCluster cluster = LiveCluster.on(controlPlane)) {
+      KubeApi api = cluster.api();
+      List<Pods.Daemon> old = proxies(api);
+      old.forEach(proxy -> api.pods().delete(proxy.pod()));
+      waiting.until(
+          () ->
+              api.leases()
+                          .ofNode(node)
+                          .flatMap(Leases.Held::renewed)
+                          .filter(since::isBefore)
+                          .isPresent()
+                      && api.nodes().named(node).filter(it -> it.ready().isHealthy()).isPresent()
+                  ? Optional.empty()
+                  : Optional.of(node + " has not reported Ready"),
+          Code.NODE_NOT_READY,
+          Next.on(host.name(), "journalctl -u kubelet -n 50").thenApply());
+      // A node that is newer than the backup has no such pod in it, and gets one.
+      Node found = api.nodes().named(node).orElseThrow();
+      if (api.daemonSets().stream()
+          .noneMatch(
+              set -> set.fullName().equals(PROXY) && set.wants(found.labels(), found.taints()))) {
+        return "Ready";
+      }
+      Set<String> gone = old.stream().map(proxy -> proxy.pod().id()).collect(Collectors.toSet());
+      waiting.until(
+          () ->
+              proxies(api).stream()
+                      .anyMatch(
+                          proxy -> proxy.started().isPresent() && !gone.contains(proxy.pod().id()))
+                  ? Optional.empty()
+                  : Optional.of(node + " has no new kube-proxy that is ready"),
+          Code.NODE_NOT_READY,
+          Next.kubectl("-n kube-system describe daemonset kube-proxy").thenApply());
+      return "Ready, with a new kube-proxy";
+    }
+  }
+
+  private List<Pods.Daemon> proxies(KubeApi api) {
+    return api.pods().daemonsOn(action.nodeName()).stream()
+        .filter(it -> it.pod().workload().equals(PROXY))
+        .toList();
+  }
+}

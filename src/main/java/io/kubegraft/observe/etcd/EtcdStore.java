@@ -1,0 +1,249 @@
+package io.kubegraft.observe.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.StoreHashes;
+import io.kubegraft.cluster.StoreReport;
+import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.observe.call.Calls;
+import io.kubegraft.observe.call.EtcdCallException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Asks the members of etcd how much they store, of what, and whether it is the same. Who does not
+/// answer is left out.
+public record EtcdStore(EtcdApi etcd) {
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration READING = Duration.ofMinutes(2);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern QUOTA =
+      Pattern.compile("(?m)^etcd_server_quota_backend_bytes (\\d+(\\.\\d+)?(e\\+\\d+)?)$");
+
+  /// Of each kind so many keys are listed at most, and so many of their values weighed.
+  private static final int PAGE = 500;
+
+  private static final int PAGES = 10;
+  private static final int WEIGHED = 24;
+  private static final int MOST_KINDS = 2000;
+  private static final int SHOWN = 5;
+  private static final int TRIES = 3;
+
+  /// By member ID.
+  public Map<String, StoreSize> sizes(EtcdState state) {
+    return each(
+        state,
+        member -> {
+          JsonNode status = status(member);
+          long quota = status.path("dbSizeQuota").asLong();
+          if (quota == 0) {
+            // Before 3.6 only its metrics tell.
+            Matcher metric = QUOTA.matcher(etcd.metrics(member));
+            quota = metric.find() ? (long) Double.parseDouble(metric.group(1)) : 0;
+          }
+          long bytes = status.path("dbSize").asLong();
+          return new StoreSize(bytes, status.path("dbSizeInUse").asLong(bytes), Math.max(0, quota));
+        });
+  }
+
+  private JsonNode status(EtcdMember member) {
+    return etcd.call(EtcdApi.door(member), EtcdApi.STATUS, "{}", LIMIT);
+  }
+
+  /// Hashes are alike only for the same revision, the same compaction, and the same version of
+  /// etcd.
+  public StoreHashes hashes(EtcdState state) {
+    if (state.voters().stream()
+            .filter(EtcdMember::answers)
+            .map(EtcdMember::version)
+            .distinct()
+            .count()
+        > 1) {
+      return StoreHashes.UNKNOWN;
+    }
+    for (int i = 0; i < TRIES; i++) {
+      Map<String, Long> revisions =
+          each(state, member -> status(member).at("/header/revision").asLong());
+      long revision = revisions.values().stream().min(Long::compare).orElse(0L);
+      Map<String, JsonNode> said =
+          each(
+              state,
+              member ->
+                  etcd.call(
+                      EtcdApi.door(member),
+                      "/v3/maintenance/hashkv",
+                      JSON.createObjectNode().put("revision", revision).toString(),
+                      READING));
+      if (said.size() == revisions.size()
+          && said.values().stream()
+                  .map(it -> it.path("compact_revision").asLong())
+                  .distinct()
+                  .count()
+              == 1) {
+        return new StoreHashes(
+            revision,
+            said.entrySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        Map.Entry::getKey, it -> it.getValue().path("hash").asText("0"))));
+      }
+    }
+    return byRevision(state);
+  }
+
+  /// A member that has missed much has no revision in common with the others. At the same entry of
+  /// the log, all must be at about the same revision: an entry makes one at most.
+  private StoreHashes byRevision(EtcdState state) {
+    Map<String, JsonNode> said = each(state, this::status);
+    JsonNode middle =
+        said.values().stream()
+            .sorted(Comparator.comparingLong(it -> it.at("/header/revision").asLong()))
+            .skip(said.size() / 2)
+            .findFirst()
+            .orElse(JSON.missingNode());
+    long revision = middle.at("/header/revision").asLong();
+    StoreHashes hashes =
+        new StoreHashes(
+            revision,
+            said.entrySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        Map.Entry::getKey,
+                        it ->
+                            Math.abs(it.getValue().at("/header/revision").asLong() - revision)
+                                    > Math.abs(
+                                            it.getValue().path("raftAppliedIndex").asLong()
+                                                - middle.path("raftAppliedIndex").asLong())
+                                        + PAGE
+                                ? it.getKey()
+                                : "")));
+    return hashes.differ() ? hashes : StoreHashes.UNKNOWN;
+  }
+
+  /// The largest kinds of objects; none if etcd does not tell.
+  public List<StoreReport.Kind> kinds(EtcdState state) {
+    List<StoreReport.Kind> kinds = new ArrayList<>();
+    try {
+      for (EtcdMember member :
+          state.voters().stream().filter(EtcdMember::isReadable).limit(1).toList()) {
+        String from = "\0";
+        for (int i = 0; i < MOST_KINDS; i++) {
+          List<String> first = keys(range(member, from, "\0", 1));
+          if (first.isEmpty()) {
+            break;
+          }
+          String key = first.getFirst();
+          // A `0` follows the slash.
+          from =
+              StoredKeys.prefix(key)
+                  .map(prefix -> prefix.substring(0, prefix.length() - 1) + "0")
+                  .orElse(key + "\0");
+          kinds.add(kind(member, key, from));
+        }
+      }
+    } catch (EtcdCallException e) {
+      return List.of();
+    }
+    return kinds.stream()
+        .collect(
+            Collectors.toMap(
+                StoreReport.Kind::name,
+                it -> it,
+                (one, other) ->
+                    new StoreReport.Kind(
+                        one.name(), one.objects() + other.objects(), one.bytes() + other.bytes())))
+        .values()
+        .stream()
+        .sorted(Comparator.comparingLong(StoreReport.Kind::bytes).reversed())
+        .limit(SHOWN)
+        .toList();
+  }
+
+  private StoreReport.Kind kind(EtcdMember member, String first, String end) {
+    JsonNode page = range(member, first, end, PAGE);
+    long count = page.path("count").asLong();
+    List<String> keys = new ArrayList<>(keys(page));
+    for (int i = 1; i < PAGES && page.path("more").asBoolean(); i++) {
+      page = range(member, keys.getLast() + "\0", end, PAGE);
+      keys.addAll(keys(page));
+    }
+    ObjectNode reads = JSON.createObjectNode();
+    int weighed = Math.min(WEIGHED, keys.size());
+    for (int i = 0; i < weighed; i++) {
+      reads
+          .withArray("success")
+          .addObject()
+          .putObject("request_range")
+          .put("key", bytes(keys.get(i * keys.size() / weighed)))
+          .put("serializable", true);
+    }
+    long base64 =
+        etcd
+            .call(EtcdApi.door(member), "/v3/kv/txn", reads.toString(), READING)
+            .findValuesAsText("value")
+            .stream()
+            .mapToLong(String::length)
+            .sum();
+    return new StoreReport.Kind(
+        StoredKeys.kind(first), count, base64 * 3 / 4 * count / Math.max(1, weighed));
+  }
+
+  private JsonNode range(EtcdMember member, String from, String end, int limit) {
+    return etcd.call(
+        EtcdApi.door(member),
+        "/v3/kv/range",
+        JSON.createObjectNode()
+            .put("key", bytes(from))
+            .put("range_end", bytes(end))
+            .put("limit", limit)
+            .put("keys_only", true)
+            .put("serializable", true)
+            .toString(),
+        READING);
+  }
+
+  private static byte[] bytes(String key) {
+    return key.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
+  private static List<String> keys(JsonNode page) {
+    return page.findValuesAsText("key").stream()
+        .map(key -> new String(Base64.getDecoder().decode(key), StandardCharsets.ISO_8859_1))
+        .toList();
+  }
+
+  private static <T> Map<String, T> each(EtcdState state, Function<EtcdMember, T> question) {
+    Map<String, T> answers = new TreeMap<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      state.voters().stream()
+          .filter(EtcdMember::answers)
+          .collect(
+              Collectors.toMap(
+                  EtcdMember::id, member -> threads.submit(() -> question.apply(member))))
+          .forEach((id, answer) -> {
+            try {
+              answers.put(id, Calls.get(answer));
+            } catch (EtcdCallException e) {
+              System.getLogger(EtcdStore.class.getName())
+                  .log(System.Logger.Level.INFO, "{0}", e.getMessage());
+            }
+          });
+    }
+    return answers;
+  }
+}

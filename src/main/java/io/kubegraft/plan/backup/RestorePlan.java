@@ -1,0 +1,389 @@
+package io.kubegraft.plan.backup;
+
+import io.kubegraft.cluster.BackupContents;
+import io.kubegraft.cluster.BackupManifest;
+import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.MemberData.RestoreMark;
+import io.kubegraft.cluster.MemberData.Stage;
+import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StepList;
+import io.kubegraft.problem.Next;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Takes the whole cluster back to a backup.
+///
+/// 1. Nothing stops before every member has its new data, and the present is in a backup.
+/// 2. No data are swapped while an API server runs, and no member starts before all are swapped.
+/// 3. From the first swap on, the same backup continues this restore, by the marks on the members.
+///    Before it, and for any other backup, a restore begins anew; that loses nothing.
+public final class RestorePlan {
+  /// The revision is raised in such steps, so the plan stays the same while clients write.
+  private static final long JUMP = 1_000_000_000;
+
+  private final ClusterSpec spec;
+  private final RestoreFindings found;
+  private final RestoreRequest wanted;
+  private final Optional<RestoreMark> begun;
+
+  /// By host, those of the restored cluster.
+  private final SortedMap<String, MemberData> members = new TreeMap<>();
+
+  /// Peer URLs of members that no host has.
+  private final Set<String> homeless = new TreeSet<>();
+
+  public RestorePlan(ClusterSpec spec, RestoreFindings found, RestoreRequest wanted) {
+    this.spec = spec;
+    this.found = found;
+    this.wanted = wanted;
+    List<RestoreMark> marks =
+        found.members().read().values().stream()
+            .flatMap(member -> member.restore().stream())
+            .toList();
+    this.begun =
+        marks.stream()
+            .filter(mark ->
+                mark.stage() != Stage.STAGED
+                    && mark.backup().equals(wanted.backup().manifest().id())
+                    && marks.stream().allMatch(other -> other.token().equals(mark.token())))
+            .findFirst();
+    // Where etcd does not tell, a member is whoever is set up as one.
+    List<String> listed =
+        begun
+            .map(mark ->
+                mark.peers().stream().map(peer -> peer.substring(peer.indexOf('=') + 1)).toList())
+            .or(() ->
+                found
+                    .present()
+                    .flatMap(present -> found.members().on(present.host()))
+                    .map(MemberData::listed))
+            .orElse(List.of())
+            .stream()
+            .flatMap(RestorePlan::urls)
+            .toList();
+    homeless.addAll(listed);
+    found
+        .members()
+        .read()
+        .forEach((host, member) -> {
+          if (listed.isEmpty() || urls(member.peerUrl()).anyMatch(listed::contains)) {
+            members.put(host, member);
+            urls(member.peerUrl()).forEach(homeless::remove);
+          }
+        });
+  }
+
+  private static Stream<String> urls(String list) {
+    return Stream.of(list.split(","));
+  }
+
+  public Plan plan() {
+    RestoreAdmission admission = new RestoreAdmission(spec, found, wanted);
+    List<Refusal> refusals = admission.always();
+    if (refusals.isEmpty() && !homeless.isEmpty()) {
+      refusals =
+          List.of(
+              RestoreAdmission.unknown(
+                  "no host of the inventory has the etcd member at " + Many.names(homeless)));
+    }
+    if (refusals.isEmpty() && begun.isEmpty()) {
+      refusals = admission.beforeBeginning(members);
+    }
+    if (!refusals.isEmpty()) {
+      return Plan.refused(refusals);
+    }
+    StepList steps = new StepList();
+    RestoreMark mark = begun.orElseGet(this::mark);
+    List<Step> last = begun.isPresent() ? List.of() : prepare(steps, mark);
+    if (begun.isEmpty()
+        || members.values().stream()
+            .flatMap(member -> member.restore().stream())
+            .anyMatch(it -> it.stage() != Stage.SWAPPED)) {
+      last = swap(steps, mark, last);
+    }
+    List<Step> restarted = nodes(steps, start(steps, mark, last));
+    members
+        .keySet()
+        .forEach(host ->
+            steps
+                .in(Phase.RESTORE_END)
+                .add(
+                    host,
+                    new BackupAction.End(),
+                    "afterwards the same command would restore anew",
+                    restarted));
+    List<LeftOut> leftOut =
+        found.hosts().unread().entrySet().stream()
+            .map(host ->
+                new LeftOut(
+                    host.getKey(),
+                    host.getValue().code(),
+                    "its kubelet and kube-proxy are not restarted: " + host.getValue().what(),
+                    Next.on(host.getKey(), "systemctl reboot")
+                        .as("after the restore, unless it is off now")))
+            .toList();
+    return new Plan(
+        steps.all(), List.of(), leftOut, notes(), spec.withJumps(found.hosts().hosts().keySet()));
+  }
+
+  private long bump() {
+    return (Math.max(0, found.revision() - wanted.backup().manifest().revision()) / JUMP + 2)
+        * JUMP;
+  }
+
+  private RestoreMark mark() {
+    BackupManifest manifest = wanted.backup().manifest();
+    return new RestoreMark(
+        manifest.id(),
+        "restored-" + wanted.stamp(),
+        members.values().stream()
+            .flatMap(member -> urls(member.peerUrl()).map(url -> member.name() + "=" + url))
+            .toList(),
+        manifest.revision() + bump(),
+        undo().map(RestoreRequest.Undo::file).orElse(""),
+        Stage.STAGED);
+  }
+
+  private Optional<RestoreRequest.Undo> undo() {
+    return wanted.undo().filter(_ -> found.present().isPresent());
+  }
+
+  private Optional<TimeDifference> difference() {
+    return found
+        .present()
+        .map(present -> new TimeDifference(wanted.backup().stored(), present.stored()));
+  }
+
+  private List<String> planes() {
+    return List.copyOf(found.planes().read().keySet());
+  }
+
+  private List<Step> prepare(StepList steps, RestoreMark mark) {
+    BackupContents backup = wanted.backup();
+    Optional<String> serving = found.present().map(RestoreFindings.Present::host);
+    List<Step> staged = new ArrayList<>();
+    for (String host : members.keySet()) {
+      Step sent =
+          steps
+              .in(Phase.RESTORE_STAGE)
+              .add(
+                  host,
+                  new BackupAction.Send(
+                      backup.file(), backup.manifest().id(), backup.snapshotBytes()),
+                  "all members begin with the same data",
+                  List.of());
+      List<String> kept =
+          serving
+              .filter(host::equals)
+              .flatMap(_ -> difference())
+              .map(TimeDifference::newNodes)
+              .orElse(List.of());
+      staged.add(
+          steps
+              .in(Phase.RESTORE_STAGE)
+              .add(
+                  host,
+                  new BackupAction.Stage(mark, bump(), kept),
+                  "clients that have read newer data are told to read anew",
+                  List.of(sent)));
+    }
+    return undo()
+        .map(undo ->
+            List.of(
+                steps
+                    .in(Phase.BACKUP)
+                    .add(
+                        serving.orElseThrow(),
+                        new BackupAction.Take(
+                            backup.manifest().cluster(),
+                            found.members().on(serving.orElseThrow()).orElseThrow().clientUrl(),
+                            Stream.concat(planes().stream(), members.keySet().stream())
+                                .distinct()
+                                .toList(),
+                            undo.folder(),
+                            undo.series(),
+                            Optional.of(wanted.stamp()),
+                            Optional.empty()),
+                        "restoring that file undoes this restore; --no-undo goes without it",
+                        staged)))
+        .orElse(staged);
+  }
+
+  private List<Step> swap(StepList steps, RestoreMark mark, List<Step> after) {
+    List<Step> stopped =
+        planes().stream()
+            .map(host ->
+                steps
+                    .in(Phase.RESTORE_STOP)
+                    .add(
+                        host,
+                        new BackupAction.Stop(wanted.backup().file()),
+                        new Disruption.Restarts("the kubelet and the control plane", host),
+                        "they remember what etcd will no longer know. The API is away from here on; pods keep running",
+                        after))
+            .toList();
+    return members.keySet().stream()
+        .map(host ->
+            steps
+                .in(Phase.RESTORE_ETCD)
+                .add(
+                    host,
+                    new BackupAction.Swap(mark.token()),
+                    new Disruption.Restarts("etcd", host),
+                    "kubegraft never deletes the old data",
+                    stopped))
+        .toList();
+  }
+
+  private List<Step> start(StepList steps, RestoreMark mark, List<Step> after) {
+    List<Step> started =
+        members.keySet().stream()
+            .map(host ->
+                steps
+                    .in(Phase.RESTORE_ETCD)
+                    .add(
+                        host,
+                        new BackupAction.Start(),
+                        "all members have the restored data by then",
+                        after))
+            .toList();
+    StoredKeys stored = wanted.backup().stored();
+    List<String> locks =
+        stored.of("leases").stream()
+            .filter(key -> StoredKeys.name(key).equals("kube-system/kubegraft"))
+            .toList();
+    List<Step> settled =
+        members.keySet().stream()
+            .map(host ->
+                steps
+                    .in(Phase.RESTORE_ETCD)
+                    .add(
+                        host,
+                        new BackupAction.Settle(members.size(), mark.revision(), locks),
+                        "a snapshot has the alarms of its time",
+                        started))
+            .toList();
+    return planes().stream()
+        .map(host ->
+            steps
+                .in(Phase.RESTORE_START)
+                .add(host, new BackupAction.Serve(false), "etcd serves by then", settled))
+        .toList();
+  }
+
+  /// By host, the nodes whose kubelets run, or are started with their control plane.
+  private Map<String, String> nodes() {
+    Map<String, String> nodes = new LinkedHashMap<>();
+    found
+        .hosts()
+        .hosts()
+        .forEach((host, has) ->
+            has.node()
+                .filter(_ -> has.isControlPlane() || has.started().containsKey("kubelet"))
+                .ifPresent(node -> nodes.put(host, node)));
+    return nodes;
+  }
+
+  private List<Step> nodes(StepList steps, List<Step> serving) {
+    List<Step> all = new ArrayList<>(serving);
+    nodes()
+        .forEach((host, node) -> {
+          boolean worker = !planes().contains(host);
+          all.add(
+              steps
+                  .in(Phase.RESTORE_NODES)
+                  .add(
+                      host,
+                      new BackupAction.RestartNode(node, planes().getFirst(), worker),
+                      new Disruption.Restarts(
+                          worker ? "the kubelet and kube-proxy" : "kube-proxy", host),
+                      "else pods and rules stay that the API no longer knows",
+                      serving));
+        });
+    return all;
+  }
+
+  private List<Note> notes() {
+    if (begun.isPresent()) {
+      return List.of(
+          new Note(
+              "this continues the restore that began at %s. What was written since its members started stays"
+                  .formatted(begun.get().token().replace("restored-", ""))));
+    }
+    BackupManifest manifest = wanted.backup().manifest();
+    List<Note> notes =
+        new ArrayList<>(
+            List.of(
+                new Note(
+                    "the cluster %s goes back to %s"
+                        .formatted(manifest.cluster(), manifest.taken()))));
+    notes.addAll(
+        difference()
+            .map(TimeDifference::notes)
+            .orElse(
+                List.of(
+                    new Note(
+                        "etcd does not serve, so the present can neither be compared nor saved in a backup; the members' data are only moved aside. The members will be those on "
+                            + Many.names(members.keySet())
+                            + ": any other must stay off"))));
+    Set<String> then = new TreeSet<>(wanted.backup().stored().names("nodes"));
+    Set<String> running = Set.copyOf(nodes().values());
+    Set<String> now =
+        new TreeSet<>(
+            found
+                .present()
+                .<Collection<String>>map(present -> present.stored().names("nodes"))
+                .orElse(running));
+    named(
+            then,
+            node -> !now.contains(node) && !running.contains(node),
+            "these nodes have gone since, or are not reached. They return and become NotReady; `kubegraft remove NAME --offline` removes one again")
+        .ifPresent(notes::add);
+    named(
+            now,
+            node -> !running.contains(node),
+            "the kubelets of these nodes are stopped or not reached. Reboot those that run, afterwards")
+        .ifPresent(notes::add);
+    named(
+            now,
+            node -> found.present().isEmpty() && !then.contains(node),
+            "these nodes have joined since. They register again, without the labels and taints that they were given later, and may get other addresses for pods: reboot them afterwards")
+        .ifPresent(notes::add);
+    notes.addAll(wanted.fit().notes(found.planes().read().values()));
+    notes.add(
+        new Note(
+            "the pod network, operators and other pods that watch the API are told to read anew, and are not restarted. Restart those that keep a state of their own"));
+    return notes;
+  }
+
+  private static Optional<Note> named(Set<String> nodes, Predicate<String> which, String what) {
+    return Optional.of(nodes.stream().filter(which).toList())
+        .filter(names -> !names.isEmpty())
+        .map(names -> new Note(what + ": " + Many.names(names)));
+  }
+
+  /// The backup that undoes it.
+  public Optional<String> undoFile() {
+    return Optional.of(begun.orElseGet(this::mark).undo()).filter(file -> !file.isEmpty());
+  }
+}

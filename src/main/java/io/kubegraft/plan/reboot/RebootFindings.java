@@ -1,0 +1,21 @@
+package io.kubegraft.plan.reboot;
+
+import io.kubegraft.cluster.ApiUse;
+import io.kubegraft.cluster.BootFacts;
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostAnswers;
+import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.RebootMark;
+import java.util.List;
+import java.util.Map;
+
+/// What a reboot is planned from. Hosts go by their inventory names.
+///
+/// @param ownBootId of the machine on which kubegraft runs
+public record RebootFindings(
+    ClusterState state,
+    Occupancy occupancy,
+    List<ApiUse.Webhook> webhooks,
+    HostAnswers<BootFacts> hosts,
+    Map<String, RebootMark> marks,
+    String ownBootId) {}

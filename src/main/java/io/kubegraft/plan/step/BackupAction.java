@@ -1,0 +1,182 @@
+package io.kubegraft.plan.step;
+
+import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
+import static io.kubegraft.plan.step.Handling.Lane.OPEN;
+import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
+import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
+
+import io.kubegraft.cluster.MemberData;
+import java.util.List;
+import java.util.Optional;
+
+/// Steps that make a backup, or take the cluster back to one. None needs an API to begin with.
+public sealed interface BackupAction extends Action {
+  /// Where the snapshot of a backup lies on a host until it is restored.
+  String SNAPSHOT = "/var/backups/kubegraft/restore.db";
+
+  /// Takes a snapshot on its host, tries it there, and writes the file on this machine.
+  ///
+  /// @param comparedWith client URL of the live member whose data it must have
+  /// @param hosts whose files go into it; the first is a control plane
+  /// @param series what the file's name begins with
+  /// @param stamp the time in its name; empty for the time of the step
+  /// @param keep how many of the series stay; empty for all
+  record Take(
+      String cluster,
+      String comparedWith,
+      List<String> hosts,
+      String folder,
+      String series,
+      Optional<String> stamp,
+      Optional<Integer> keep)
+      implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("backup", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "take a snapshot, restore it there for a trial, and write it encrypted to %s, with the keys and settings of %s%s"
+          .formatted(
+              folder,
+              Many.names(hosts),
+              keep.map(count -> "; then keep the newest " + count).orElse(""));
+    }
+
+    @Override
+    public List<String> others() {
+      return hosts;
+    }
+  }
+
+  /// @param backup the ID in its manifest
+  record Send(String file, String backup, long bytes) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("send-snapshot", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "bring the snapshot of %s (%s)".formatted(file, Sizes.inWords(bytes));
+    }
+  }
+
+  /// Makes a member's new data beside those that it runs with.
+  ///
+  /// @param bump by how much the revision is raised
+  /// @param kept keys that stay as they are now
+  record Stage(MemberData.RestoreMark mark, long bump, List<String> kept) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("restore-stage", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "restore it beside the member's data, with its revision raised by " + bump;
+    }
+  }
+
+  /// The manifests stay where they are.
+  record Stop(String file) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("control-plane-off", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "stop the kubelet, the scheduler, the controller manager and the API server";
+    }
+  }
+
+  record Swap(String token) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("etcd-swap", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "stop etcd, move its data aside, and put the restored data in their place";
+    }
+  }
+
+  /// Does not wait: no member serves before a quorum has started.
+  record Start() implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("etcd-start", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "start etcd";
+    }
+  }
+
+  /// @param locks keys that are deleted: a backup has the lock of the run that made it
+  record Settle(int members, long revision, List<String> locks) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("etcd-settle", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "wait until all members serve revision "
+          + revision
+          + " or later, and clear their alarms";
+    }
+  }
+
+  /// @param anew whether a kubelet that runs is restarted: then it starts failed pods at once
+  record Serve(boolean anew) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("control-plane-on", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return (anew ? "restart" : "start")
+          + " the kubelet, then read and write through the API server";
+    }
+  }
+
+  /// @param through the control plane that is asked
+  /// @param kubelet false where that has just been started
+  record RestartNode(String nodeName, String through, boolean kubelet) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("node-restart", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "restart "
+          + (kubelet ? "the kubelet and " : "")
+          + "kube-proxy, and wait until the node reports";
+    }
+
+    @Override
+    public List<String> others() {
+      return List.of(through);
+    }
+  }
+
+  record End() implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("restored", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "delete the mark by which this restore is continued";
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.kubegraft.session;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.HostAnswers;
+import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.StoreReport;
+import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.host.MemberDataProbe;
+import io.kubegraft.plan.role.EtcdHosts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Reads how the data of etcd are.
+public final class StoreSurvey {
+  private StoreSurvey() {}
+
+  /// @param deep whether members are compared, and their hosts looked at
+  public static StoreReport of(Session session, ClusterState state, boolean deep) {
+    EtcdStore store = new EtcdStore(session.cluster().etcd());
+    Map<String, StoreSize> sizes = store.sizes(state.etcd());
+    Map<String, MemberData> onHosts = new TreeMap<>();
+    if (deep) {
+      Map<String, String> hosts = EtcdHosts.byMember(session.spec(), state);
+      HostAnswers<MemberData> read =
+          MemberDataProbe.survey(session.fleet(), List.copyOf(hosts.values()), session.forks());
+      hosts.forEach((id, host) -> read.on(host).ifPresent(data -> onHosts.put(id, data)));
+    }
+    return new StoreReport(
+        sizes,
+        sizes.values().stream().anyMatch(StoreSize::nearsQuota)
+            ? store.kinds(state.etcd())
+            : List.of(),
+        deep && state.etcd().voters().size() > 1
+            ? Optional.of(store.hashes(state.etcd()))
+            : Optional.empty(),
+        onHosts);
+  }
+}

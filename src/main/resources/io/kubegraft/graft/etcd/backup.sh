@@ -1,0 +1,73 @@
+# shellcheck shell=sh disable=SC2030,SC2031
+# The snapshot of a backup and its trial, in the folder $scratch.
+: "${scratch?}" "${seconds?}" "${timeout_factor?}"
+. ./own.sh
+. ./save.sh
+. ./unpack.sh
+. ../../observe/host/etcd-keys.sh
+umask 077
+
+# Prints its bytes, a revision that it has, and the version of etcd.
+take() {
+  # A script in its place starts a container with the live member's name and data.
+  [ "$(head -c 2 "$program")" != '#!' ] || { echo "etcd is started by a script, $program, and can't be tried" >&2; exit 1; }
+  said=$(ask endpoint status -w json)
+  rm -rf "$scratch"
+  mkdir -p "$scratch"
+  # The trial has a copy of its own, and two logs.
+  room_for "$(room_needed $(($(field "$said" dbSize) / 512 + 131072)))" "$scratch" "a snapshot and its trial in $scratch"
+  save_snapshot "$scratch/new" "$seconds" >&2
+  mv "$scratch/new" "$scratch/etcd.db"
+  echo "$(stat -c %s "$scratch/etcd.db") $(field "$said" revision) $(echo "$said" | sed -n 's/.*"version":"\([^"]*\)".*/\1/p')"
+}
+
+# The trial listens on sockets in a folder that only root can enter: on a port, every pod of the host's network could
+# read all Secrets.
+in_trial() (
+  unset ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
+  export ETCDCTL_ENDPOINTS=unix://client:0
+  "$@"
+)
+# A store without writes since its compaction tells only of its newest revision.
+hash_at() { "$etcdctl" --command-timeout="${seconds}s" endpoint hashkv --rev "$1" -w json || { [ "$1" != 0 ] && hash_at 0; }; }
+
+# try REVISION URL: restores it, and compares it with the live member at URL. Prints bytes and lines of its list of keys.
+try() {
+  cd "$scratch" || exit
+  trial=
+  trap '[ -z "$trial" ] || kill -KILL "$trial" 2>/dev/null || :; rm -rf data' EXIT
+  trap 'rm -rf "$scratch"; exit 143' TERM HUP INT
+  # At once: in five minutes that revision may be compacted.
+  (export ETCDCTL_ENDPOINTS="$2" && hash_at "$1" >live) &
+  asking=$!
+  unpack etcd.db data trial unix://peer:0 trial=unix://peer:0 trial 0
+  env -i "$program" --name trial --data-dir data --listen-client-urls unix://client:0 --advertise-client-urls unix://client:0 \
+    --listen-peer-urls unix://peer:0 --initial-advertise-peer-urls unix://peer:0 --initial-cluster trial=unix://peer:0 \
+    --heartbeat-interval 20 --election-timeout 100 >log 2>&1 </dev/null &
+  trial=$!
+  # Where memory runs out, the kernel ends this one first.
+  echo 1000 2>/dev/null >"/proc/$trial/oom_score_adj" || :
+  end=$(($(date +%s) + seconds))
+  until [ -S client:0 ] && in_trial ask get trial >/dev/null 2>&1; do
+    if ! kill -0 "$trial" 2>/dev/null || [ "$(date +%s)" -ge "$end" ]; then tail -n 5 log >&2; exit 1; fi
+    sleep 0.1
+  done
+  wait "$asking"
+  live=$(cat live) own=$(in_trial hash_at "$1")
+  # A hash covers what lies between the last compaction and the revision.
+  compacted=$(field "$live" compact_revision)
+  if [ "$compacted" != "$(field "$own" compact_revision)" ] && [ "$compacted" -lt "$1" ]; then
+    in_trial "$etcdctl" --command-timeout="${seconds}s" compact --physical "$compacted" >&2
+    own=$(in_trial hash_at "$1")
+  fi
+  if [ -z "$(field "$own" hash)" ] || [ "$(field "$own" hash)" != "$(field "$live" hash)" ]; then
+    if [ "$compacted" -ge "$1" ]; then
+      echo "etcd was compacted meanwhile, so the snapshot can't be compared with it" >&2
+    else
+      echo "at revision $1 the restored snapshot has the hash $(field "$own" hash), and the live member at $2 has $(field "$live" hash)" >&2
+    fi
+    exit 1
+  fi
+  in_trial list_keys "$1" >etcd.keys
+  echo "$(stat -c %s etcd.keys) $(wc -l <etcd.keys)"
+}

@@ -1,0 +1,15 @@
+# shellcheck shell=sh
+# list_keys REVISION: a line for each key of etcd: the key in base64, and the revisions that created and changed it.
+# In pages, because etcd holds all values of a page in memory, also when it is asked for keys alone.
+list_keys() (
+  from='' skip=1
+  while :; do
+    page=$("${etcdctl:?}" --command-timeout=120s get --from-key --keys-only --limit 500 --rev "$1" -w json -- "$from") || exit
+    keys=$(echo "$page" | tr '{' '\n' | sed -n 's/^"key":"\([^"]*\)","create_revision":\([0-9]*\),"mod_revision":\([0-9]*\).*/\1 \2 \3/p')
+    [ -z "$keys" ] || echo "$keys" | tail -n +$skip
+    case $page in *'"more":true'*) ;; *) exit 0 ;; esac
+    last=$from
+    from=$(echo "$keys" | tail -n 1 | cut -d ' ' -f 1 | base64 -d) skip=2
+    [ "$from" != "$last" ] || { echo "etcd has keys that are no text, and can't be listed" >&2; exit 1; }
+  done
+)

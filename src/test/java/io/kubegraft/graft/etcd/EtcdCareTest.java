@@ -1,0 +1,193 @@
+package io.kubegraft.graft.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kubegraft.backup.BackupFolder;
+import io.kubegraft.backup.BackupKey;
+import io.kubegraft.backup.BackupReader;
+import io.kubegraft.cluster.BackupContents;
+import io.kubegraft.cluster.MemberData;
+import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.host.LocalHost;
+import io.kubegraft.observe.host.MemberDataProbe;
+import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.StoreAction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Backups, restores and the store's figures, with a real etcd.
+@Timeout(240)
+class EtcdCareTest {
+  private static final BackupKey KEY = BackupKey.ofPassword("secret");
+  private static final Work.Progress SILENT = (_, _, _) -> {};
+
+  @TempDir private Path folder;
+  @TempDir private Path backups;
+  private RealEtcdHosts hosts;
+  private IsolatedHost host;
+
+  @BeforeEach
+  void oneMemberWithData() throws Exception {
+    assumeTrue(
+        LocalHost.has("etcd") && LocalHost.has("openssl") && IsolatedHost.canBe(),
+        "no etcd, openssl or mount namespaces on this machine");
+    hosts = RealEtcdHosts.founded(folder);
+    host = hosts.host(1);
+    sh(
+        "mkdir -p /etc/kubernetes/manifests /etc/kubernetes/tmp; touch /etc/kubernetes/tmp/old; echo 'image: k8s/kube-apiserver:v1.35.4' >/etc/kubernetes/manifests/kube-apiserver.yaml");
+    hosts.etcdctl(1, "put /registry/namespaces/shop open");
+  }
+
+  @AfterEach
+  void nothingIsLeftRunning() {
+    if (hosts != null) {
+      hosts.close();
+    }
+  }
+
+  private String sh(String script) {
+    return host.must(script, RealEtcdHosts.LIMIT);
+  }
+
+  private Path backUp(String stamp) {
+    RealEtcdHosts.carryOut(
+        new BackupTaking(
+            new FewHosts(List.of(host)),
+            host,
+            new BackupAction.Take(
+                "c",
+                hosts.clientUrl(1),
+                List.of(host.name()),
+                backups.toString(),
+                "b",
+                Optional.of(stamp),
+                Optional.of(1)),
+            KEY));
+    return new BackupFolder(backups, "b").file(stamp);
+  }
+
+  @Test
+  void aBackupIsRestoredAndStepsMayBeDoneTwice() throws Exception {
+    // More than a page of keys.
+    hosts.etcdctl(
+        1,
+        "version; for t in 1 2 3 4 5 6; do { echo; seq -f \"put /registry/pods/a/$t-%g x\" 100; echo; echo; } | etcdctl txn; done");
+    Path file = backUp("20260101T000000Z");
+    BackupContents backup = BackupReader.inspect(file, KEY);
+    assertThat(backup.stored().counts()).isEqualTo(Map.of("namespaces", 1L, "pods", 600L));
+    assertThat(MemberDataProbe.keys(host)).contains(backup.stored());
+    assertThat(backup.hostFiles())
+        .contains("hosts/k8s-node1/etc/ssl/etcd/ssl/ca-key.pem", "hosts/k8s-node1/etc/etcd.env")
+        .noneMatch(name -> name.contains("/tmp/"));
+    hosts.etcdctl(
+        1, "del /registry/namespaces/shop; printf 'a\\0b\\n' | etcdctl put /registry/minions/new");
+
+    MemberRestore restore = new MemberRestore(host);
+    var mark =
+        new MemberData.RestoreMark(
+            backup.manifest().id(),
+            "t1",
+            List.of("etcd1=" + hosts.peerUrl(1)),
+            8,
+            "an undo",
+            MemberData.Stage.STAGED);
+    restore.send(
+        new BackupAction.Send(file.toString(), mark.backup(), backup.snapshotBytes()), KEY, SILENT);
+    restore.stage(new BackupAction.Stage(mark, 0, List.of("/registry/minions/new")), SILENT);
+    assertThat(MemberDataProbe.read(host).orElseThrow().restore()).contains(mark);
+    assertThatThrownBy(() -> restore.swap(new BackupAction.Swap("t2")))
+        .hasMessageContaining("another restore");
+    for (int twice = 0; twice < 2; twice++) {
+      restore.swap(new BackupAction.Swap("t1"));
+      restore.start();
+      restore.settle(new BackupAction.Settle(1, 8, List.of()), SILENT);
+    }
+    restore.end();
+
+    assertThat(hosts.etcdctl(1, "get /registry/m /registry/o --print-value-only"))
+        .isEqualTo("a\0b\n\nopen\n");
+    assertThat(sh("ls -d /var/lib/etcd.before-restore-*/member/wal; ls -A /var/backups/kubegraft"))
+        .hasLineCount(1);
+    assertThat(MemberDataProbe.read(host).orElseThrow().restore()).isEmpty();
+  }
+
+  @Test
+  void aSnapshotWithOtherDataThanTheLiveStoreDoesNotCountAndDeletesNothing() throws Exception {
+    Path good = backUp("20260101T000000Z");
+    // It is whole, and of the same revision, but one value differs.
+    sh("rm /usr/local/bin/etcdctl");
+    RealEtcdHosts.program(
+        host,
+        "etcdctl",
+        """
+        #!/bin/sh
+        /usr/bin/etcdctl "$@" || exit
+        [ "$1 $2" = 'snapshot save' ] || exit 0
+        head -c -32 "$3" | sed s/open/shut/g >"$3.x"
+        openssl dgst -sha256 -binary "$3.x" | cat "$3.x" - >"$3"
+        """);
+    assertThatThrownBy(() -> backUp("20260102T000000Z"))
+        .hasMessageContaining("and the live member at");
+    try (Stream<Path> files = Files.list(backups)) {
+      assertThat(files).containsExactly(good);
+    }
+    assertThat(sh("ls -A /var/backups/kubegraft")).isEmpty();
+  }
+
+  @Test
+  void aFullStoreTellsWhatFillsItAndTakesWritesOnlyWhenThereIsRoom() throws Exception {
+    sh(
+        "echo ETCD_QUOTA_BACKEND_BYTES=8000000 >>/etc/etcd.env; systemctl stop etcd.service; systemctl start etcd.service");
+    hosts.etcdctl(
+        1,
+        "--command-timeout 20s get x; for i in $(seq 40); do head -c 500000 /dev/zero | etcdctl put /registry/secrets/a/$i || break; done");
+    EtcdStore store = new EtcdStore(hosts.api());
+    assertThat(hosts.state().isFull()).isTrue();
+    assertThat(store.sizes(hosts.state()).values())
+        .singleElement()
+        .matches(size -> size.quota() == 8_000_000 && size.nearsQuota());
+    assertThat(store.kinds(hosts.state()))
+        .first()
+        .matches(
+            kind -> kind.name().equals("secrets") && kind.bytes() / kind.objects() / 1000 == 500);
+    OwnStore own = new OwnStore(host);
+    StoreAction.Disarm disarm = new StoreAction.Disarm(7_000_000);
+    assertThatThrownBy(() -> own.disarm(disarm)).hasMessageContaining("fill its quota");
+
+    hosts.etcdctl(1, "del --prefix /registry/secrets/");
+    own.compact();
+    own.compact();
+    assertThat(backUp("20260101T000000Z"))
+        .as("also of a store that is full, and compacted")
+        .exists();
+    own.defragment(false);
+    own.disarm(disarm);
+
+    hosts.etcdctl(1, "put /registry/secrets/a/new x");
+  }
+
+  @Test
+  void aStoppedMemberIsToldFromADamagedAndALostOne() {
+    Supplier<String> damage = () -> MemberDataProbe.read(host).orElseThrow().damage().orElse("");
+    sh("systemctl stop etcd.service");
+    assertThat(damage.get()).isEmpty();
+    sh(
+        "sed -i s/open/shut/ /var/lib/etcd/member/wal/*.wal; systemctl start etcd.service; while systemctl is-active; do sleep 0.1; done");
+    assertThat(damage.get()).contains("damaged", "crc mismatch");
+    sh("rm -r /var/lib/etcd/member");
+    assertThat(damage.get()).contains("lost");
+  }
+}

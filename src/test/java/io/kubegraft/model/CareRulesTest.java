@@ -1,0 +1,349 @@
+package io.kubegraft.model;
+
+import static io.kubegraft.plan.Plans.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubegraft.cluster.ControlPlaneKeys;
+import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.operation.defrag.Defragment;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.Plans;
+import io.kubegraft.plan.backup.BackupPlan;
+import io.kubegraft.plan.backup.RestorePlan;
+import io.kubegraft.plan.certificates.Surveys;
+import io.kubegraft.plan.reboot.RebootPlan;
+import io.kubegraft.plan.recovery.Recovery;
+import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the planners of backup, restore, defrag and reboot refuse and say, on a cluster of three
+/// control planes with etcd and three workers.
+class CareRulesTest {
+  private final ModelCluster cluster = shaped(3);
+  private final CareLooks care = new CareLooks(cluster);
+  private final Machine second = cluster.machine("cp-1");
+  private StoredKeys then = care.now;
+
+  private static ModelCluster shaped(int planes) {
+    Random random = new Random(1);
+    return Stream.generate(() -> ModelCluster.of(random, false))
+        .filter(it ->
+            it.members.size() == planes
+                && it.machines(Machine::isControlPlane).size() == planes
+                && it.machines.size() == planes + 3)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Looks looks(ModelCluster of) {
+    return new Looks(of, of.spec(), "cp-0");
+  }
+
+  private static String notes(Plan plan) {
+    return plan.notes().stream().map(Note::text).collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> hosts(Plan plan, String kind) {
+    return plan.steps().stream()
+        .filter(step -> step.action().kind().equals(kind))
+        .map(Step::host)
+        .toList();
+  }
+
+  private Plan backup() {
+    return BackupPlan.of(cluster.spec(), care.backup(looks(cluster)), "backups", Optional.of(3));
+  }
+
+  @Test
+  void aBackupIsComparedWithAnotherMemberThanItsOwn() {
+    assertThat(((BackupAction.Take) Plans.action(backup(), "backup/cp-2")).comparedWith())
+        .isEqualTo(cluster.machine("cp-0").clientUrl());
+  }
+
+  @Test
+  void aBackupWithoutTheFilesOfAHostIsMadeAndDeletesNoOlderOne() {
+    second.on = false;
+    assertThat(backup().leftOut()).extracting(LeftOut::host).containsExactly("cp-1");
+    assertThat(((BackupAction.Take) Plans.action(backup(), "backup/cp-2")).keep()).isEmpty();
+  }
+
+  @Test
+  void withoutRoomHereOrThereNothingBegins() {
+    care.room = 0;
+    assertRefused(backup(), "on this machine");
+    assertRefused(restore(), "on this machine");
+    care.free = 1000;
+    assertRefused(restore(), "cp-0: the restored data need");
+    assertRefused(defrag(cluster, care), "a second copy");
+  }
+
+  private Plan restore(Rotated... accepted) {
+    return new RestorePlan(
+            cluster.spec(),
+            care.restore(),
+            CareTasks.restoring(CareLooks.backup(then), "t", accepted))
+        .plan();
+  }
+
+  private void rotate(Rotated key, String... digests) {
+    Map<String, List<String>> keys = new TreeMap<>(care.plane.digests());
+    keys.put(key.id(), List.of(digests));
+    care.plane = new ControlPlaneKeys(care.plane.kubernetes(), keys);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "ETCD_CA", mode = EnumSource.Mode.EXCLUDE)
+  void aBackupFromBeforeARotationIsRefusedUntilThatIsAccepted(Rotated key) {
+    rotate(key, "new");
+    assertRefused(restore(), "from before the " + key.inWords());
+    assertThat(notes(restore(key))).contains("(--accept-rotated)");
+  }
+
+  @Test
+  void aNewCaOfEtcdAndOneMoreEncryptionKeyDoNoHarm() {
+    rotate(Rotated.ETCD_CA, "new");
+    rotate(Rotated.ENCRYPTION_KEY, "new", "encryption-key");
+    assertThat(restore().refusals()).isEmpty();
+  }
+
+  @Test
+  void aBackupOfAnotherClusterIsRefused() {
+    Stream.of(Rotated.values()).forEach(key -> rotate(key, "other"));
+    assertRefused(restore(), "is of another cluster");
+  }
+
+  @Test
+  void aBackupOfANewerKubernetesOrEtcdIsRefusedAndOfAnOlderOneNamed() {
+    care.plane = new ControlPlaneKeys("v1.36.3", CareLooks.KEYS);
+    assertThat(notes(restore())).contains("upgrade --to v1.36.3");
+    care.plane = new ControlPlaneKeys("v1.34.9", CareLooks.KEYS);
+    second.etcd = "3.5.21";
+    assertRefused(restore(), "Kubernetes v1.35.4");
+    assertRefused(restore(), "etcd 3.6.16");
+  }
+
+  @Test
+  void aRestoreNeedsEveryMemberAndAToolThatRaisesTheRevision() {
+    care.bumps = false;
+    assertRefused(restore(), "raise the revision");
+    second.on = false;
+    assertRefused(restore(), "cp-1: no route");
+    cluster.machines.remove("cp-1");
+    assertRefused(restore(), second.peerUrl());
+  }
+
+  @Test
+  void anApiServerOutsideTheInventoryAndARotationStopARestore() {
+    care.now =
+        CareLooks.stored(
+            "masterleases/a",
+            "masterleases/b",
+            "masterleases/c",
+            "masterleases/d",
+            "configmaps/kube-system/" + Rotation.configMap(Rotated.ETCD_CA));
+    assertRefused(restore(), "4 API servers run");
+    assertRefused(restore(), "is being rotated");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 900, 1_000_000_499, 7_000_000_000L})
+  void theRevisionIsRaisedFarPastTheLiveOne(long live) {
+    care.revision = live;
+    assertThat(500 + ((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).bump())
+        .isGreaterThan(live + 1_000_000_000);
+  }
+
+  @Test
+  void thePlanNamesWhatVanishesAndReturnsAndWhatBecomesOfNodes() {
+    cluster.lead(cluster.members.getFirst());
+    cluster.machine("w-2").on = false;
+    then =
+        CareLooks.stored(
+            "namespaces/shop",
+            "example.org/widgets/shop/one",
+            "secrets/a/b",
+            "minions/old",
+            "minions/w-1",
+            "events/a/x");
+    care.now =
+        CareLooks.stored("services/specs/a/web", "secrets/a/b 7", "minions/w-0", "minions/w-1 8");
+    Plan plan = restore();
+    assertThat(notes(plan))
+        .contains(
+            "vanish:\nservices: a/web\n",
+            "return:\nnamespaces: shop\nwidgets.example.org: shop/one\n",
+            "earlier content:\nsecrets: a/b\n",
+            "pods are stopped: w-0, w-1",
+            "removes one again: old")
+        .doesNotContain("events");
+    assertThat(((BackupAction.Stage) Plans.action(plan, "restore-stage/cp-0")).kept())
+        .containsExactly("/registry/minions/w-0", "/registry/minions/w-1");
+    assertThat(plan.leftOut()).extracting(LeftOut::host).containsExactly("w-2");
+  }
+
+  @Test
+  void aClusterThatIsDownIsRestoredAndThePlanSaysThatThereIsNoUndo() {
+    cluster.members.forEach(member -> member.host.etcdRuns = false);
+    assertThat(hosts(restore(), "etcd-swap")).hasSize(3);
+    assertThat(hosts(restore(), "backup")).isEmpty();
+    assertThat(notes(restore())).contains("neither be compared nor saved");
+  }
+
+  @Test
+  void theRestoreOfAnotherBackupIsNotContinued() {
+    second.restore =
+        Optional.of(
+            new MemberData.RestoreMark(
+                "other", "t0", cluster.peers(), 1, "", MemberData.Stage.SWAPPED));
+    assertThat(hosts(restore(), "restore-stage")).hasSize(3);
+  }
+
+  @Test
+  void recoverTakesABackupOnlyIfNoMemberHasItsData() {
+    cluster.members.forEach(member -> member.host.on = member.host.equals(second));
+    Supplier<Plan> plan =
+        () ->
+            Recovery.of(cluster.spec(), Looks.remains(cluster), Optional.of(CareLooks.backup(then)))
+                .plan(Looks.remains(cluster));
+    assertThat(notes(plan.get())).contains("old.tar.gpg is not used");
+    second.etcdData = second.etcdRuns = false;
+    assertThat(Plans.before(plan.get(), "restore/cp-1")).contains("send-snapshot/cp-1");
+  }
+
+  private static Plan defrag(ModelCluster of, CareLooks care) {
+    return new Defragment().plan(of.spec(), care.defrag(looks(of)));
+  }
+
+  @Test
+  void theLeaderIsDefragmentedAndRebootedLast() {
+    cluster.lead(cluster.members.getFirst());
+    assertThat(hosts(defrag(cluster, care), "defrag")).containsExactly("cp-1", "cp-2", "cp-0");
+    assertThat(hosts(reboot(), "reboot"))
+        .containsExactly("cp-1", "cp-2", "cp-0", "w-0", "w-1", "w-2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1000000, 0", "3, 1000000000, 3", "1, 1000000000, 0"})
+  void onlyALargeMemberThatOthersCanDoWithoutIsStopped(int members, long bytes, int restarts) {
+    ModelCluster other = shaped(members);
+    other.storeBytes = bytes;
+    assertThat(defrag(other, new CareLooks(other)).disruptions()).hasSize(restarts);
+  }
+
+  @Test
+  void whileAMemberIsDownNothingIsDefragmentedOrRebooted() {
+    second.etcdRuns = false;
+    assertRefused(defrag(cluster, care), "etcd2");
+    assertRefused(reboot(), "etcd2");
+    cluster.full = true;
+    assertRefused(defrag(cluster, care), "etcd2");
+  }
+
+  private Plan rebuild() {
+    return care.rebuild(looks(cluster), cluster.spec(), second).plan();
+  }
+
+  @Test
+  void aMemberThatIsHealthyOrOnlyStoppedKeepsItsData() {
+    assertThat(rebuild().nothingToDo()).isTrue();
+    second.etcdRuns = false;
+    assertRefused(rebuild(), "it has its data");
+  }
+
+  @Test
+  void noMemberIsBuiltFromOthersThatDifferOrAreDown() {
+    second.etcdRuns = second.etcdData = false;
+    cluster.machine("cp-2").history = "odd";
+    assertRefused(rebuild(), "differ among themselves");
+    cluster.machine("cp-2").etcdRuns = false;
+    assertRefused(rebuild(), "is not built anew");
+  }
+
+  private Plan reboot() {
+    return reboot(cluster, "desk");
+  }
+
+  private static Plan reboot(ModelCluster of, String ownBootId) {
+    return RebootPlan.of(
+        of.spec(),
+        new CareLooks(of).reboot(looks(of), ownBootId),
+        CareTasks.rebooting(false, false, 2, false));
+  }
+
+  @Test
+  void aHostIsLeftOutIfItCannotComeBackOrBeSpared() {
+    ModelCluster small = shaped(1);
+    small.machine("w-0").bootObstacles = List.of(new Problem(Code.REBOOT, "swap", Next.none()));
+    Plan plan = reboot(small, "w-10");
+    assertThat(plan.leftOut())
+        .extracting(LeftOut::what)
+        .containsExactly(
+            "the API is away while it reboots: it is the only control plane",
+            "it would not come back from a reboot: swap",
+            "kubegraft itself runs on it");
+    assertThat(hosts(plan, "reboot")).containsExactly("w-2");
+  }
+
+  @Test
+  void aHostThatHasNotComeBackHoldsUpTheNextRunToo() {
+    cluster.machine("w-1").on = false;
+    cluster.reboots.put("w-1", new RebootMark("other", "w-10", Surveys.NOW, false));
+    Plan plan = reboot();
+    assertThat(plan.steps().subList(1, plan.steps().size()))
+        .isNotEmpty()
+        .allMatch(step -> Plans.before(plan, step.id()).contains("return/w-1"));
+  }
+
+  @Test
+  void aHostThatTheCommandHasMadeUnfitStopsAllOthers() {
+    second.labels.put(TurnAction.LABEL, TurnAction.REBOOT);
+    second.bootObstacles = List.of(new Problem(Code.REBOOT, "swap", Next.none()));
+    assertRefused(reboot(), "must be finished first");
+  }
+
+  @Test
+  void whatAnotherCommandOrLastMonthsHasRebootedRebootsAgain() {
+    String round = CareTasks.rebooting(false, false, 1, true).round();
+    cluster.reboots.putAll(
+        Map.of(
+            "w-0",
+            new RebootMark(round, "x", Surveys.NOW, true),
+            "w-1",
+            new RebootMark("other", "x", Surveys.NOW, true),
+            "w-2",
+            new RebootMark(round, "x", Surveys.NOW - 30 * HostCertificate.DAY, true)));
+    assertThat(hosts(reboot(), "reboot")).contains("w-1", "w-2").doesNotContain("w-0");
+  }
+
+  @Test
+  void aNodeThatTheOperatorHasCordonedStaysSoAndOneOfAnUpgradeIsRefused() {
+    second.cordoned = true;
+    assertThat(hosts(reboot(), "uncordon")).hasSize(5).doesNotContain("cp-1");
+    second.labels.put(TurnAction.LABEL, "v1.36.3");
+    assertRefused(reboot(), "upgrade of node cp-1");
+  }
+}

@@ -1,0 +1,351 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The care of a cluster of three control planes with etcd, and three workers. Each chapter leaves
+/// it healthy.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class CareStory {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final String SETTINGS =
+      "$(ls /etc/etcd.env /etc/kubernetes/manifests/etcd.yaml 2>/dev/null)";
+
+  /// Functions for either kind of etcd.
+  private static final String ETCD =
+      """
+      set -e
+      if [ -e /etc/etcd.env ]; then
+        ctl() (set -a; . /etc/etcd.env; etcdctl "$@")
+        stop() { systemctl stop etcd; }
+        start() { systemctl start --no-block etcd; }
+      else
+        ctl() (cd /etc/kubernetes/pki/etcd; /proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl --cacert ca.crt --cert peer.crt --key peer.key "$@")
+        stop() { systemctl stop kubelet; p=$(pgrep -x etcd); kill $p; while [ -e /proc/$p ]; do sleep 0.1; done; }
+        start() { systemctl start kubelet; }
+      fi
+      """;
+
+  @TempDir static Path here;
+  @TempDir static Path there;
+
+  /// With its three control planes, and without k8s-node6.
+  abstract void begin(Lab lab, Kubegraft kubegraft);
+
+  static String inventory(Lab lab, String... workers) {
+    List<String> planes = Lab.HOSTS.subList(0, 3);
+    Path file = here.resolve(workers.length + ".ini");
+    LocalProgram.write(
+        file,
+        LabInventories.grown(planes, lab.isOfKubeadm() ? List.of() : planes, List.of(workers)));
+    return file.toString();
+  }
+
+  private static Kubegraft kubegraft(Lab lab, Path state) {
+    return new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
+  }
+
+  /// Six hosts share the processors: a request that takes 2 s has not failed.
+  private static String[] command(Lab lab, String... words) {
+    return Stream.concat(
+            Stream.of(words),
+            Stream.of(
+                "--timeout-factor=3", "-i", inventory(lab, "k8s-node4", "k8s-node5", "k8s-node6")))
+        .toArray(String[]::new);
+  }
+
+  private static LocalProgram.Ended run(Lab lab, String... words) {
+    return kubegraft(lab, here).start(command(lab, words)).await(Duration.ofMinutes(20));
+  }
+
+  private static Kills kills(Lab lab) {
+    return new Kills(kubegraft(lab, here), kubegraft(lab, there));
+  }
+
+  private static String backUp(Lab lab) {
+    return found(
+        run(lab, "backup", "--into", here.toString(), "-o", "json").mustBeOk(),
+        "/[^ \"]+\\.tar\\.gpg");
+  }
+
+  private static String found(String text, String pattern) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(text))
+        .group();
+  }
+
+  private static String name(Lab lab) {
+    return lab.isOfKubeadm() ? "kubernetes" : "cluster.local";
+  }
+
+  private static List<String> onAll(Lab lab, String script) {
+    return Lab.HOSTS.stream().map(host -> lab.must(host, script)).toList();
+  }
+
+  private static void awaitHealth(Lab lab) {
+    Lab.until("the cluster is healthy", LIMIT, () -> run(lab, "status").exit() == 0);
+  }
+
+  @Test
+  @Order(1)
+  void aDeletedNamespaceComesBackAndTheRestoreIsUndone(Lab lab) {
+    begin(lab, kubegraft(lab, here));
+    lab.kubectl("create", "namespace", "shop");
+    lab.kubectl("-n", "shop", "create", "secret", "generic", "till", "--from-literal=pin=123");
+    String file = backUp(lab);
+    lab.kubectl("delete", "namespace", "shop", "--wait=false");
+    run(lab, "apply", "--yes").mustBeOk();
+    lab.spreadImages();
+    lab.kubectl("label", "node", "k8s-node6", "came=later");
+    String seen =
+        lab.kubectl("create", "configmap", "later", "-o", "jsonpath={.metadata.resourceVersion}");
+    Lab.until(
+        "the namespace is gone", LIMIT, () -> !lab.kubectl("get", "namespaces").contains("shop"));
+    List<String> kubelets = onAll(lab, "pgrep -x kubelet");
+    List<String> proxies = onAll(lab, "pgrep -x kube-proxy");
+    LocalProgram.Ended refused = run(lab, "restore", file, "--confirm", "another");
+    assertThat(refused.exit()).isEqualTo(4);
+    assertThat(refused.oneLine())
+        .contains("return: namespaces: shop", "default/later", "pods are stopped: k8s-node6");
+
+    String said = run(lab, "restore", file, "--confirm", name(lab)).mustBeOk();
+
+    assertThat(lab.kubectl("-n", "shop", "get", "secret", "till", "-o", "jsonpath={.data.pin}"))
+        .isEqualTo("MTIz");
+    assertThat(lab.kubectl("get", "configmaps")).doesNotContain("later");
+    assertThat(
+            lab.kubectl(
+                "get",
+                "--raw",
+                "/api/v1/configmaps?watch=1&timeoutSeconds=5&resourceVersion=" + seen))
+        .contains("\"code\":410");
+    assertThat(lab.labels("k8s-node6")).contains("later");
+    assertThat(onAll(lab, "pgrep -x kubelet"))
+        .zipSatisfy(kubelets, (now, was) -> assertThat(now).isNotEqualTo(was));
+    assertThat(onAll(lab, "pgrep -x kube-proxy"))
+        .zipSatisfy(proxies, (now, was) -> assertThat(now.lines()).doesNotContain(was.strip()));
+
+    String undo = found(said, "(?<=kubegraft restore )\\S+before-restore\\S+");
+    String[] undoing = command(lab, "restore", undo, "--confirm", name(lab));
+    kubegraft(lab, here).killedAfter("etcd-swap", undoing);
+    assertThat(run(lab, "status").said()).contains("kubegraft restore " + undo);
+    kills(lab).until(undoing);
+
+    assertThat(lab.kubectl("get", "namespaces,configmaps"))
+        .contains("later")
+        .doesNotContain("shop");
+    run(lab, "verify").mustBeOk();
+  }
+
+  @Test
+  @Order(2)
+  void gpgTarAndEtcdutlRestoreABackupAsTheManualSays(Lab lab) {
+    lab.programs("etcd-3.6", there.resolve("bin"));
+    String manual =
+        found(LocalProgram.read(Path.of("docs/backups.md")), "(?s)(?<=```sh\\n).*?(?=```)");
+    String script =
+        """
+        cd "$0"; PATH=$PWD/bin:$PATH; mkdir -m 700 gnupg
+        gpg() { command gpg --homedir gnupg --no-autostart --batch --pinentry-mode loopback --passphrase secret "$@"; }
+        %s
+        etcd --data-dir restored >log 2>&1 &
+        trap "kill $!" EXIT
+        etcdctl --dial-timeout 30s --command-timeout 30s get --keys-only --prefix /registry/minions/
+        sha256sum <opened/hosts/k8s-node2/etc/kubernetes/pki/ca.key
+        """
+            .formatted(manual);
+    assertThat(
+            lab.in(
+                    Map.of("BACKUP", backUp(lab)),
+                    List.of("bash", "-eo", "pipefail", "-c", script, there.toString()))
+                .await()
+                .mustBeOk())
+        .contains(
+            "/registry/minions/k8s-node6",
+            lab.must("k8s-node1", "sha256sum </etc/kubernetes/pki/ca.key"));
+  }
+
+  @Test
+  @Order(3)
+  void aFullStoreTakesWritesAgainAndALargeOneIsStoppedForIt(Lab lab) {
+    for (String host : Lab.HOSTS.subList(0, 3)) {
+      lab.must(
+          host,
+          ETCD
+              + "stop; sed -i -e '/^ETCD_QUOTA/s/=.*/=200000000/' -e 's/^    - etcd$/&\\n    - --quota-backend-bytes=200000000/' "
+              + SETTINGS
+              + "; start");
+      awaitHealth(lab);
+    }
+    lab.kubectl("create", "configmap", "spare");
+    lab.must(
+        "k8s-node1",
+        ETCD
+            + "for i in $(seq 100 399); do head -c 1000000 /dev/zero | ctl --command-timeout 30s put /registry/example.org/bricks/$i || break; done");
+    assertThat(
+            lab.sh(
+                    "k8s-node1",
+                    "kubectl --kubeconfig /etc/kubernetes/admin.conf create configmap full")
+                .said())
+        .contains("space exceeded");
+    assertThat(run(lab, "status").oneLine())
+        .contains("nears its quota", "bricks.example.org", "kubegraft defrag");
+    backUp(lab);
+    lab.kubectl("delete", "configmap", "spare", "--wait=false");
+    lab.must(
+        "k8s-node1",
+        ETCD + "ctl del /registry/example.org/bricks/250 /registry/example.org/bricks/4");
+
+    run(lab, "defrag", "--yes").mustBeOk();
+
+    lab.kubectl("create", "configmap", "full");
+    awaitHealth(lab);
+    lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
+    try (Oracle _ = new Oracle(lab)) {
+      kubegraft(lab, here).killedAt("defrag", "defragmenting", command(lab, "defrag", "--yes"));
+      run(lab, "defrag", "--yes").mustBeOk();
+    }
+    Lab.HOSTS
+        .subList(0, 3)
+        .forEach(
+            host -> lab.must(host, "test $(stat -c %s /var/lib/etcd/member/snap/db) -lt 50000000"));
+  }
+
+  @Test
+  @Order(4)
+  void aMemberWithLostDamagedOrDifferentDataIsAVoterAgain(Lab lab) {
+    // Not through the API, whose servers would remember it.
+    lab.must("k8s-node1", ETCD + "ctl put /story RIGHT-VALUE");
+    rebuild(
+        lab,
+        "k8s-node2",
+        "sed -i s/RIGHT-VALUE/WRONG-VALUE/ wal/*.wal",
+        "its data are damaged",
+        false);
+    rebuild(lab, "k8s-node1", "rm -r ../member", "its data are", true);
+    // In place, while it runs: at a start etcd would notice.
+    lab.must(
+        "k8s-node3",
+        "f=/var/lib/etcd/member/snap/db; for at in $(grep -abo RIGHT-VALUE $f | cut -d : -f 1); do printf WRONG | dd of=$f bs=1 seek=$at conv=notrunc; done");
+    rebuild(lab, "k8s-node3", "", "its data differ", false);
+  }
+
+  private static void rebuild(Lab lab, String host, String harm, String verdict, boolean killed) {
+    String proxy = lab.must(host, "pgrep -x kube-proxy");
+    if (!harm.isEmpty()) {
+      lab.must(host, ETCD + "stop; cd /var/lib/etcd/member; " + harm + "; start");
+    }
+    Awaitility.await()
+        .atMost(LIMIT)
+        .untilAsserted(() ->
+            assertThat(run(lab, "status", "--deep").oneLine())
+                .contains(verdict, "kubegraft replace " + host + " " + host));
+
+    if (killed) {
+      kills(lab).until(command(lab, "replace", host, host, "--yes"));
+    } else {
+      run(lab, "replace", host, host, "--yes").mustBeOk();
+    }
+
+    assertThat(lab.must(host, ETCD + "ctl member list").lines())
+        .hasSize(3)
+        .allMatch(line -> line.endsWith("false"));
+    assertThat(lab.must(host, ETCD + "ctl get /story --consistency s")).contains("RIGHT-VALUE");
+    assertThat(lab.must(host, "pgrep -x kube-proxy")).isEqualTo(proxy);
+    lab.must(host, "ls -d /var/lib/etcd.before-rebuild-*/member");
+    awaitHealth(lab);
+  }
+
+  @Test
+  @Order(5)
+  void allSixRebootAndNoClientNotices(Lab lab) {
+    List<String> boots = onAll(lab, "cat /proc/sys/kernel/random/boot_id");
+    String said;
+    try (Oracle _ = new Oracle(lab)) {
+      said =
+          run(lab, "reboot", "--yes", "--at-once", "2", "--run", "echo patched $(hostname)")
+              .mustBeOk();
+    }
+
+    System.out.println(said.substring(said.lastIndexOf("NAME")));
+    assertThat(onAll(lab, "cat /proc/sys/kernel/random/boot_id"))
+        .doesNotContainAnyElementsOf(boots);
+    assertThat(lab.must("k8s-node5", "cat /var/log/kubegraft/run-*.log"))
+        .isEqualTo("patched k8s-node5\n");
+    for (String client : List.of("API", "etcd")) {
+      assertThat(said)
+          .containsPattern(
+              client + " client with failover +[1-9][0-9,]* +0 +[0-9.]+ m?s +[1-9][0-9,]* +0 ");
+    }
+    assertThat(lab.kubectl("get", "nodes,configmaps", "-n", "kube-system"))
+        .doesNotContain("SchedulingDisabled", "kubegraft");
+  }
+
+  @Test
+  @Order(6)
+  void aHostThatFailsStopsTheRunAndNoneRebootsTwice(Lab lab) {
+    List<String> two = List.of("k8s-node2", "k8s-node5");
+    two.forEach(host ->
+        lab.must(
+            host,
+            "touch /run/reboot-required /root/boots; printf '[Service]\\nExecStart=sh -c \"echo >>/root/boots\"\\n[Install]\\nWantedBy=multi-user.target\\n' >/etc/systemd/system/count.service; systemctl enable count"));
+    assertThat(
+            run(lab, "reboot", "k8s-node5", "--yes", "--run", "echo no mirror; exit 9").oneLine())
+        .contains("exit status 9", "no mirror");
+    LocalProgram.Ended hanging =
+        run(lab, "reboot", "k8s-node5", "--yes", "--run", "sleep 600", "--run-timeout", "2");
+    assertThat(hanging.oneLine()).contains("still runs");
+    lab.follow(hanging, "systemctl stop kubegraft-run");
+    lab.must("k8s-node5", "systemctl disable kubelet");
+    lab.follow(run(lab, "reboot", "--if-required", "--yes"), "systemctl enable kubelet");
+    // No look can foresee this: the kubelet needs a file that a boot deletes.
+    lab.must(
+        "k8s-node5",
+        "d=/etc/systemd/system/kubelet.service.d; mkdir -p $d; printf '[Unit]\\nConditionPathExists=/run/fine\\n' >$d/story.conf");
+
+    LocalProgram.Ended stopped = run(lab, "reboot", "--if-required", "--yes");
+
+    assertThat(stopped.oneLine()).contains("its kubelet has not started");
+    assertThat(lab.must("k8s-node2", "cat /root/boots")).isEmpty();
+    lab.must("k8s-node5", "touch /run/fine");
+    lab.follow(stopped, "systemctl start kubelet");
+    String[] again = command(lab, "reboot", "--if-required", "--yes");
+    kubegraft(lab, here).killedAt("reboot", "waiting: it", again);
+    kubegraft(lab, there).run(again).mustBeOk();
+    two.forEach(host -> assertThat(lab.must(host, "cat /root/boots")).isEqualTo("\n"));
+    assertThat(lab.kubectl("get", "nodes")).doesNotContain("SchedulingDisabled");
+  }
+
+  @Test
+  @Order(7)
+  void withAllDataLostAndTwoHostsGoneRecoverTakesABackup(Lab lab) {
+    lab.kubectl("create", "configmap", "saved");
+    String file = backUp(lab);
+    lab.must(
+        "k8s-node1",
+        ETCD
+            + "stop; rm -r /var/lib/etcd/member; cd /etc/kubernetes; [ ! -e manifests/etcd.yaml ] || { mv manifests/etcd.yaml kubegraft-etcd.yaml; start; }");
+    lab.off("k8s-node2");
+    lab.off("k8s-node3");
+    assertThat(run(lab, "restore", file, "--plan").said()).contains("recover --backup " + file);
+
+    run(lab, "recover", "--backup", file, "--confirm", "k8s-node1").mustBeOk();
+
+    lab.kubectl("delete", "configmap", "saved");
+  }
+}

@@ -1,0 +1,11 @@
+package io.kubegraft.story;
+
+/// The story of care with etcd as a service.
+@Story(minutes = 30, covers = "[bB]ackup|[rR]eboot|Restore|Defrag|Rebuild|plan/store/")
+class KubesprayCareIT extends CareStory {
+  @Override
+  void begin(Lab lab, Kubegraft kubegraft) {
+    lab.anew();
+    kubegraft.run("apply", "--yes", "-i", inventory(lab, "k8s-node4", "k8s-node5")).mustBeOk();
+  }
+}
