@@ -8,6 +8,13 @@ for cgroup; do echo $$ >"$cgroup/cgroup.procs"; done
 
 mount -t overlay "kubegraft-lab-$host" -o "lowerdir=$lower,upperdir=$upper,workdir=$work" "$root"
 
+# A reboot would wait minutes for a user's manager, whose end a container's systemd doesn't notice on version 1, and for the
+# lab's pods of shell, which ignore SIGTERM.
+units=$root/usr/lib/systemd/system
+mkdir -p "$units/user@.service.d" "$units/cri-containerd-.scope.d"
+printf '[Service]\nTimeoutStopSec=1s\n' >"$units/user@.service.d/lab.conf"
+printf '[Scope]\nTimeoutStopSec=2s\n' >"$units/cri-containerd-.scope.d/lab.conf"
+
 # SYSTEMD_SECCOMP: runc must join a session keyring. API_VFS_WRITABLE: kubelet and sysctl write to /proc/sys.
 # /var/lib/containerd is a plain folder: overlayfs cannot use a folder on an overlay as its upper one.
 binds=(--bind-ro=/dev/kmsg "--bind=$containerd:/var/lib/containerd")

@@ -296,6 +296,8 @@ cmd_on() {
   need_up
   host_known "$1"
   host_is_on "$1" && { say "$1 is on already"; return 0; }
+  # One that has ended by itself has left its network and its cgroups.
+  host_power_cut "$1"
   read -r START BASE <"$RUN/up"
   boot_host_again "$1"
   host_wait_booted "$1"

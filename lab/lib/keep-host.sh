@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a host, and is its firmware: when it reboots, it is switched off and on. Stays outside the host's cgroups and
+# Starts a host, and is its firmware: when it reboots, it is switched on again. Stays outside the host's cgroups and
 # mounts. Called by host_boot only, with the pid file and the arguments of boot-host.sh.
 set -euo pipefail
 lib=$(dirname "${BASH_SOURCE[0]}") file=$1 host=$2
@@ -11,4 +11,4 @@ pid_stamp $! >"$file"
 code=0
 wait $! || code=$?
 # With this code systemd-nspawn asks to be started again.
-if [ $code = 133 ]; then "$lib/../lab" off "$host" && exec "$lib/../lab" on "$host"; fi
+if [ $code = 133 ]; then exec "$lib/../lab" on "$host"; fi

@@ -60,7 +60,7 @@ public final class BackupKey {
     return new BackupKey(Optional.empty(), recipients, List.of());
   }
 
-  /// Also one that has expired: old backups must open. What is written with it, it opens again.
+  /// Also one that has expired: old backups must open. Nothing new is written for a revoked one.
   ///
   /// @param file as `gpg --export-secret-keys` writes it
   /// @param passphrase asked for only if the key has one
@@ -87,8 +87,7 @@ public final class BackupKey {
     for (OpenPGPKey.OpenPGPSecretKey key : keys) {
       try {
         secrets.add((key.isLocked() ? key.unlock(phrase) : key.unlock()).getKeyPair());
-        recipients.add(key.getPGPPublicKey());
-      } catch (PGPException e) {
+        if (!key.getPGPPublicKey().hasRevocation() && !key.getCertificate().getPrimaryKey().getPGPPublicKey().hasRevocation()) { recipients.add(key.getPGPPublicKey()); } } catch (PGPException e) {
         throw new BackupException(
             Code.BACKUP_FILE,
             "the password does not unlock the key in " + file,

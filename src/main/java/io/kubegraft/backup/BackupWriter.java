@@ -38,7 +38,8 @@ public final class BackupWriter implements AutoCloseable {
   private final TarArchiveOutputStream tar;
 
   public BackupWriter(Path file, BackupKey key, BackupManifest manifest) throws IOException {
-    this.file = file;
+    if (key.password.isEmpty() && key.recipients.isEmpty()) { throw new IOException("the key is revoked; restore with --no-undo"); }
+this.file = file;
     // Only its owner can read a temporary file.
     part =
         Files.createTempFile(

@@ -1,5 +1,6 @@
 package io.kubegraft.cli;
 
+import java.util.regex.Pattern;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.reboot.Reboot;
 import io.kubegraft.plan.reboot.RebootRequest;
@@ -45,7 +46,9 @@ import picocli.CommandLine.Spec;
       "  kubegraft reboot kube_node --run 'apt-get -y upgrade' --at-once 3 -i hosts.ini"
     })
 final class RebootCommand implements Callable<Integer>, PlanningCommand {
-  @Parameters(
+  private static final Pattern REBOOTS = Pattern.compile("(?m)(^|[;&|(]|\\b(then|else|sudo|systemctl) )\\s*(/\\S*/)?(reboot|shutdown|poweroff)($|[\\s;&|)])");
+
+@Parameters(
       paramLabel = "HOST",
       arity = "0..*",
       description =
@@ -115,7 +118,8 @@ final class RebootCommand implements Callable<Integer>, PlanningCommand {
     if (command.filter(String::isBlank).isPresent()) {
       throw new InputException("--run has no command", Next.words("give it one, or leave it out"));
     }
-    Stops stops =
+    if (command.filter(REBOOTS.asPredicate()).isPresent()) { throw new InputException("the command of --run must not reboot the host: kubegraft does that afterwards, when the cluster can do without it", Next.words("take that part out; --if-required reboots only where packages ask for it")); }
+Stops stops =
         new Stops(
             Optional.empty(),
             turns.end(),

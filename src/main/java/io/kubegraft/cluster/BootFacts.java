@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 ///
 /// @param now seconds since 1970, by its clock
 /// @param going whether it was told to reboot, and has not yet
+/// @param busy whether a command of `--run` still runs
 /// @param obstacles why it would not come back as it is
 /// @param cautions what only the operator can judge
 /// @param unheld packages of the cluster's programs that an upgrade of all packages would change
 public record BootFacts(
     String bootId,
     long now,
-    boolean going,
+    boolean going, boolean busy,
     Optional<String> required,
     List<Problem> obstacles,
     List<String> cautions,
@@ -31,7 +32,7 @@ public record BootFacts(
                 obstacles.stream()
                     .map(Problem::what)
                     .collect(
-                        Collectors.joining("; ", "it would not come back from a reboot: ", "")),
+                        Collectors.joining("; ", "a reboot is not safe:  ", "")),
                 Next.all(obstacles.stream().map(Problem::next)).thenApply()));
   }
 }

@@ -9,6 +9,6 @@ package io.kubegraft.cluster;
 public record RebootMark(String round, String bootId, long at, boolean back) {
   /// After a week the same command is meant as a new one.
   public boolean isStale(long now) {
-    return back && now - at > 7 * HostCertificate.DAY;
+    return now - at > 7 * HostCertificate.DAY;
   }
 }

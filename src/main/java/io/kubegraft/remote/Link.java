@@ -95,7 +95,7 @@ final class Link {
 
   /// The same whoever uses it, for a host that reboots. An attempt that is under way goes on.
   void drop() {
-    passwords().forgive(target);
+    passwords().forgive(target.login());
     lock.lock();
     try {
       opening

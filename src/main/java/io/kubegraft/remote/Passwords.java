@@ -16,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /// from a directory, and are locked after a few wrong passwords; so with twenty hosts at a time one
 /// mistake would be enough.
 ///
-/// 1. A password that a server has refused is never sent there again.
+/// 1. A password that a server has refused is never sent there again, unless that server reboots.
 /// 2. As long as no server has accepted it, it is tried on one at a time.
 /// 3. Once two have refused it, and none has accepted it, it is tried on no other. One alone may be
 ///    a host where the user is not there yet.
@@ -86,14 +86,12 @@ final class Passwords {
   }
 
   /// A host that boots or shuts down refuses right passwords, too: each gets two more tries there.
-  void forgive(Target target) {
+  void forgive(String door) {
     lock.lock();
     try {
       for (Trials trials : all.values()) {
         if (trials.right
-            && Collections.frequency(trials.forgiven, target.login()) < MOST
-            && trials.refusedBy.remove(target.login())) {
-          trials.forgiven.add(target.login());
+            && Collections.frequency(trials.forgiven, door) < MOST && trials.refusedBy.remove(door)) { trials.forgiven.add(door);
         }
       }
     } finally {

@@ -1,5 +1,6 @@
 package io.kubegraft.session;
 
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.OfflineWorkFactory;
@@ -80,10 +81,9 @@ public record OfflineRun(
         result = run.carryOut(plan, Forecasts.past(), means(confirmed, lock), Stops.NONE);
         lost = lock.lost();
       }
-      // Hosts that were left out have their own advice; the same command might begin anew.
-      boolean done =
-          result.outcome() == Event.Outcome.DONE
-              || (run.didAllSteps() && plan.steps().getLast().action() instanceof BackupAction.End);
+      // After the end of a restore the same command would begin anew; nodes have their own advice.
+List<Step> ends = plan.steps().stream().filter(step -> step.action() instanceof BackupAction.End).toList();
+boolean done = result.outcome() == Event.Outcome.DONE || (!ends.isEmpty() && ends.stream().allMatch(run::did));
       Proof proof =
           run.proveFromAnOutage(
               () -> Session.open(inventory, ssh), result, done ? confirmed.then() : Next.apply());

@@ -118,9 +118,7 @@ public final class RecordedRun implements AutoCloseable {
     }
   }
 
-  boolean didAllSteps() {
-    return log.undone().isEmpty();
-  }
+  boolean did(Step step) { return !log.undone().contains(step.id()); }
 
   /// Reads the cluster once more.
   ///

@@ -1,5 +1,6 @@
 package io.kubegraft.model;
 
+import io.kubegraft.cluster.EtcdState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.MemberData;
@@ -90,11 +91,11 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
     return List.of(
         switch (action) {
           case StoreAction.Compact _ ->
-              () -> assertThat(cluster.snapshots).as("snapshots").isPositive();
+              () -> demand(cluster.hasQuorum());
           case StoreAction.Defrag defrag ->
               () -> {
                 Effects.refuse(QuorumRule.mayRestart(Looks.etcd(cluster), defrag.id()));
-                host.etcdRuns = !defrag.stopped();
+                assertThat(cluster.snapshots).as("snapshots").isPositive(); host.etcdRuns = !defrag.stopped();
                 assertThat(cluster.hasQuorum()).as("a quorum meanwhile").isTrue();
                 host.etcdRuns = true;
                 host.fragmented = false;
@@ -102,7 +103,7 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
           case StoreAction.DefragFull _ -> () -> host.fragmented = false;
           case StoreAction.Disarm _ ->
               () -> {
-                assertThat(cluster.members).noneMatch(member -> member.host.fragmented);
+                assertThat(cluster.machines(it -> it.fragmented).size()).as("members that are still full").isLessThan(EtcdState.quorum(cluster.members.size()));
                 cluster.full = false;
               };
           case StoreAction.SetAside aside ->

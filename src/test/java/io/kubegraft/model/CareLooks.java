@@ -37,7 +37,7 @@ final class CareLooks {
   private final ModelCluster cluster;
   long free = 1L << 40;
   long room = 1L << 40;
-  boolean bumps = true;
+  boolean bumps = true; boolean unlisted;
   long revision = 900;
   StoredKeys now = stored("namespaces/default");
   ControlPlaneKeys plane = new ControlPlaneKeys("v1.35.4", KEYS);
@@ -120,7 +120,7 @@ final class CareLooks {
         looks.state(),
         "0a1b2c3d-1",
         of(host -> host.manifests || host.etcdData, _ -> "").unread(),
-        room);
+        room, cluster.storeBytes > 1_800_000_000);
   }
 
   RestoreFindings restore() {
@@ -138,8 +138,7 @@ final class CareLooks {
         revision,
         cluster
             .leader()
-            .map(leader -> new RestoreFindings.Present(leader.host.name, now, cluster.storeBytes)),
-        room);
+            .map(leader -> new RestoreFindings.Present(leader.host.name, now, cluster.storeBytes)), unlisted, room);
   }
 
   Defragment.Found defrag(Looks looks) {
@@ -180,7 +179,7 @@ final class CareLooks {
                 new BootFacts(
                     host.name + host.boots,
                     Surveys.NOW,
-                    false,
+                    false, host.busy,
                     Optional.of("a new kernel").filter(_ -> host.rebootRequired),
                     host.bootObstacles,
                     List.of(),

@@ -91,7 +91,13 @@ class CareRulesTest {
     assertThat(((BackupAction.Take) Plans.action(backup(), "backup/cp-2")).keep()).isEmpty();
   }
 
-  @Test
+  @Test void nearTheQuotaThePlansSayThatTheStoreCanGrow() {
+cluster.storeBytes = 1_900_000_000;
+assertThat(notes(backup())).contains("kubegraft defrag");
+assertThat(notes(defrag(cluster, care))).contains("can raise the alarm");
+}
+
+@Test
   void withoutRoomHereOrThereNothingBegins() {
     care.room = 0;
     assertRefused(backup(), "on this machine");
@@ -222,7 +228,16 @@ class CareRulesTest {
     assertThat(hosts(restore(), "restore-stage")).hasSize(3);
   }
 
-  @Test
+  @Test void whenAHostHasDiedInARestoreTheOthersBeginAnew() {
+cluster.members.forEach(member -> member.host.restore = Optional.of(new MemberData.RestoreMark("id", "t0", cluster.peers(), 1, "", MemberData.Stage.SWAPPED)));
+cluster.machines.remove("cp-1");
+cluster.lead(cluster.members.getFirst());
+assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).mark().peers()).hasSize(2);
+}
+
+@Test void anEtcdThatIsOnlySlowDoesNotCostTheUndo() { care.unlisted = true; assertRefused(restore(), "does not list its keys"); }
+
+@Test
   void recoverTakesABackupOnlyIfNoMemberHasItsData() {
     cluster.members.forEach(member -> member.host.on = member.host.equals(second));
     Supplier<Plan> plan =
@@ -259,8 +274,7 @@ class CareRulesTest {
     second.etcdRuns = false;
     assertRefused(defrag(cluster, care), "etcd2");
     assertRefused(reboot(), "etcd2");
-    cluster.full = true;
-    assertRefused(defrag(cluster, care), "etcd2");
+    cluster.full = true; assertThat(hosts(defrag(cluster, care), "defrag-full")).as("but a full store").containsExactlyInAnyOrder("cp-0", "cp-2");
   }
 
   private Plan rebuild() {
@@ -303,7 +317,7 @@ class CareRulesTest {
         .extracting(LeftOut::what)
         .containsExactly(
             "the API is away while it reboots: it is the only control plane",
-            "it would not come back from a reboot: swap",
+            "a reboot is not safe:  swap",
             "kubegraft itself runs on it");
     assertThat(hosts(plan, "reboot")).containsExactly("w-2");
   }
@@ -346,4 +360,11 @@ class CareRulesTest {
     second.labels.put(TurnAction.LABEL, "v1.36.3");
     assertRefused(reboot(), "upgrade of node cp-1");
   }
+
+@Test void aHostThatWasMendedByHandLastMonthIsRebootedToday() {
+cluster.reboots.put("w-0", new RebootMark(CareTasks.rebooting(false, false, 1, true).round(), "x", Surveys.NOW - 30 * HostCertificate.DAY, false));
+assertThat(hosts(reboot(), "reboot")).contains("w-0");
+}
+
+@Test void noHostRebootsUnderACommandThatStillRuns() { second.busy = true; assertRefused(reboot(), "still runs"); }
 }

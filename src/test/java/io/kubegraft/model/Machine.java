@@ -77,7 +77,7 @@ final class Machine {
   String remembers = "present";
 
   int boots;
-  boolean patched;
+  boolean patched; boolean busy;
   boolean rebootRequired;
   List<Problem> bootObstacles = List.of();
 

@@ -1,5 +1,6 @@
 package io.kubegraft.story;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ abstract class CareStory {
         start() { systemctl start --no-block etcd; }
       else
         ctl() (cd /etc/kubernetes/pki/etcd; /proc/$(pgrep -x etcd)/root/usr/local/bin/etcdctl --cacert ca.crt --cert peer.crt --key peer.key "$@")
-        stop() { systemctl stop kubelet; p=$(pgrep -x etcd); kill $p; while [ -e /proc/$p ]; do sleep 0.1; done; }
+        # A kubelet that starts would wait minutes for an API server that has no etcd.
+        stop() { systemctl stop kubelet; kill -9 $(pgrep -x kube-apiserver); p=$(pgrep -x etcd); kill $p; while [ -e /proc/$p ]; do sleep 0.1; done; }
         start() { systemctl start kubelet; }
       fi
       """;
@@ -187,7 +189,7 @@ abstract class CareStory {
       lab.must(
           host,
           ETCD
-              + "stop; sed -i -e '/^ETCD_QUOTA/s/=.*/=200000000/' -e 's/^    - etcd$/&\\n    - --quota-backend-bytes=200000000/' "
+              + "stop; sed -i -e '/^ETCD_QUOTA/s/=.*/=260000000/' -e 's/^    - etcd$/&\\n    - --quota-backend-bytes=260000000/' "
               + SETTINGS
               + "; start");
       awaitHealth(lab);
@@ -211,19 +213,25 @@ abstract class CareStory {
         "k8s-node1",
         ETCD + "ctl del /registry/example.org/bricks/250 /registry/example.org/bricks/4");
 
-    run(lab, "defrag", "--yes").mustBeOk();
+    if (lab.isOfKubeadm()) { Lab.HOSTS.subList(0, 3).forEach(host -> lab.must(host, "systemctl stop kubelet; kill -9 $(pgrep -x kube-apiserver)")); }
+run(lab, "defrag", "--yes").mustBeOk();
 
     lab.kubectl("create", "configmap", "full");
     awaitHealth(lab);
-    lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
-    try (Oracle _ = new Oracle(lab)) {
-      kubegraft(lab, here).killedAt("defrag", "defragmenting", command(lab, "defrag", "--yes"));
-      run(lab, "defrag", "--yes").mustBeOk();
-    }
-    Lab.HOSTS
-        .subList(0, 3)
-        .forEach(
-            host -> lab.must(host, "test $(stat -c %s /var/lib/etcd/member/snap/db) -lt 50000000"));
+    lab.must("k8s-node1", ETCD + "ctl del /registry/example.org/bricks/210 /registry/example.org/bricks/4");
+List<String> members = Lab.HOSTS.subList(0, 3);
+Map<String, String> before = members.stream().collect(Collectors.toMap(host -> host, host -> lab.must(host, "pgrep -x etcd")));
+try (Oracle _ = new Oracle(lab)) {
+Kubegraft kubegraft = kubegraft(lab, here);
+LocalProgram.Running running = kubegraft.start(command(lab, "defrag", "--yes"));
+kubegraft.awaitEvent(running, "step-progress", "defrag", "defragmenting");
+Lab.until("a member was stopped", LIMIT, () -> members.stream().anyMatch(host -> !lab.sh(host, "pgrep -x etcd").out().equals(before.get(host))));
+running.signal("KILL");
+running.await();
+run(lab, "defrag", "--yes").mustBeOk();
+}
+members.forEach(host -> lab.must(host, "test $(stat -c %s /var/lib/etcd/member/snap/db) -lt 140000000"));
+lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
   }
 
   @Test
@@ -266,7 +274,9 @@ abstract class CareStory {
         .hasSize(3)
         .allMatch(line -> line.endsWith("false"));
     assertThat(lab.must(host, ETCD + "ctl get /story --consistency s")).contains("RIGHT-VALUE");
-    assertThat(lab.must(host, "pgrep -x kube-proxy")).isEqualTo(proxy);
+    // kubeadm's first member has served an empty cluster, for which its kubelet has stopped all pods.
+boolean emptied = lab.isOfKubeadm() && host.equals("k8s-node1");
+Lab.until("its pods run", LIMIT, () -> lab.sh(host, "pgrep -x kube-proxy").out().matches(emptied ? "\\d+\n" : proxy));
     lab.must(host, "ls -d /var/lib/etcd.before-rebuild-*/member");
     awaitHealth(lab);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The life of a cluster of a plain `kubeadm init`, with packages and etcd in pods: each command
 /// once, without faults. It has two control planes, because a third would show nothing more.
-@Story(minutes = 16)
+@Story(minutes = 19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmChainIT {
   private static final String ENDPOINT = "k8s-api.local:6443";
@@ -54,8 +54,32 @@ class KubeadmChainIT {
         .contains("server: https://" + ENDPOINT);
   }
 
-  @Test
-  @Order(3)
+  @Test @Order(3) void itGoesBackToABackupAndIsDefragmented(Lab lab, @TempDir Path backups) {
+Kubegraft kubegraft = new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
+String inventory = inventory("k8s-node1");
+kubegraft.run("backup", "--into", backups.toString(), "-i", inventory).mustBeOk();
+lab.kubectl("delete", "configmap", "stored");
+
+kubegraft.run("restore", backups.toFile().listFiles()[0].toString(), "--confirm", "kubernetes", "-i", inventory).mustBeOk();
+lab.must("k8s-node1", "export KUBECONFIG=/etc/kubernetes/admin.conf; head -c 900000 /dev/zero >/run/large; kubectl create configmap large --from-file /run/large && kubectl delete configmap large");
+String size = "stat -c %s /var/lib/etcd/member/snap/db";
+long before = Long.parseLong(lab.must("k8s-node1", size).strip());
+kubegraft.run("defrag", "--yes", "-i", inventory).mustBeOk();
+
+lab.kubectl("get", "configmap", "stored");
+assertThat(Long.parseLong(lab.must("k8s-node1", size).strip())).isLessThan(before);
+}
+
+@Test @Order(4) void itsOnlyControlPlaneReboots(Lab lab) {
+String boot = "cat /proc/sys/kernel/random/boot_id";
+String before = lab.must("k8s-node1", boot);
+
+new Kubegraft(lab, state).run("reboot", "k8s-node1", "--accept-outage", "--yes", "-i", inventory("k8s-node1")).mustBeOk();
+
+assertThat(lab.must("k8s-node1", boot)).isNotEqualTo(before);
+}
+
+@Test @Order(5)
   void aControlPlaneJoinsAndIsReplaced(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     kubegraft.apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
@@ -72,7 +96,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(4)
+  @Order(6)
   void itIsUpgraded(Lab lab, @TempDir Path releases) {
     List<String> containerd =
         new NextMinor(lab, state, releases)
@@ -86,7 +110,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(5)
+  @Order(7)
   void itsCertificatesAreRenewed(Lab lab) {
     String serial =
         "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
@@ -102,7 +126,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(6)
+  @Order(8)
   void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
     lab.off("k8s-node3");
 

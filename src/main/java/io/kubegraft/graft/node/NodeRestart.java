@@ -1,5 +1,6 @@
 package io.kubegraft.graft.node;
 
+import io.kubegraft.remote.Script;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -39,8 +40,12 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
     Waiting waiting = new Waiting(LIMIT, Duration.ofSeconds(1), progress);
     try (LiveCluster cluster = LiveCluster.on(controlPlane)) {
       KubeApi api = cluster.api();
-      List<Pods.Daemon> old = proxies(api);
-      old.forEach(proxy -> api.pods().delete(proxy.pod()));
+      // The pod stays: a webhook that only kube-proxy's rules lead to could not admit another.
+host.must(Script.of("end kube-proxy", "observe/host/processes.sh").arguments(proxies(api).stream().map(proxy -> proxy.pod().id()).toList()).then("""
+    for uid; do
+      for pid in $(uid_processes "$uid"); do ! is_program "$pid" kube-proxy || kill "$pid" || :; done
+    done
+    """), LIMIT);
       waiting.until(
           () ->
               api.leases()
@@ -52,7 +57,7 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
                   ? Optional.empty()
                   : Optional.of(node + " has not reported Ready"),
           Code.NODE_NOT_READY,
-          Next.on(host.name(), "journalctl -u kubelet -n 50").thenApply());
+          Next.on(host.name(), "journalctl -u kubelet -n 50"));
       // A node that is newer than the backup has no such pod in it, and gets one.
       Node found = api.nodes().named(node).orElseThrow();
       if (api.daemonSets().stream()
@@ -60,16 +65,16 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
               set -> set.fullName().equals(PROXY) && set.wants(found.labels(), found.taints()))) {
         return "Ready";
       }
-      Set<String> gone = old.stream().map(proxy -> proxy.pod().id()).collect(Collectors.toSet());
+      
       waiting.until(
           () ->
               proxies(api).stream()
                       .anyMatch(
-                          proxy -> proxy.started().isPresent() && !gone.contains(proxy.pod().id()))
+                          proxy -> proxy.isReadySince(since))
                   ? Optional.empty()
                   : Optional.of(node + " has no new kube-proxy that is ready"),
           Code.NODE_NOT_READY,
-          Next.kubectl("-n kube-system describe daemonset kube-proxy").thenApply());
+          Next.kubectl("-n kube-system describe daemonset kube-proxy"));
       return "Ready, with a new kube-proxy";
     }
   }

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.reboot;
 
+import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.graft.step.DetachedScript;
@@ -34,7 +35,9 @@ public record HostReboot(
 
   @Override
   public String act(Progress progress) {
-    progress.at("checking that it can come back");
+    // An automatic update may be writing the next kernel.
+new PackageLock(host).awaitFree(progress);
+progress.at("checking that it can come back");
     BootFacts facts = BootProbe.read(host);
     if (action.ifRequired() && facts.required().isEmpty()) {
       mark(facts, true);

@@ -40,9 +40,9 @@ public final class HostReturn {
     this.duties = duties;
   }
 
-  public String await(Progress progress) {
-    return await(
-        Optional.ofNullable(cluster.api().reboots().all().get(host.name()))
+  /// @param round for which its reboot counts
+public String await(String round, Progress progress) { return await(
+        Optional.ofNullable(cluster.api().reboots().all().get(host.name())).map(mark -> new RebootMark(round, mark.bootId(), mark.at(), false))
             .orElseThrow(() ->
                 failure(
                     "its entry in the ConfigMap kube-system/kubegraft-reboot is gone",

@@ -56,7 +56,10 @@ public final class PackageLock {
     }
   }
 
-  private void pause() {
+  /// Returns when nobody uses it.
+public void awaitFree(Progress progress) { awaitFree(progress, Deadline.in(patience)); }
+
+private void pause() {
     Waiting.pause(
         pause, host.name() + ": interrupted while its package manager was in use", Next.apply());
   }

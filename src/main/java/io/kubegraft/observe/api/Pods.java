@@ -100,13 +100,7 @@ public final class Pods {
         .toList();
   }
 
-  /// No budget is asked.
-  public void delete(PodInfo pod) {
-    writes.to(
-        "Pod " + pod.fullName(),
-        Next.kubegraft("status"),
-        () -> once.pods().inNamespace(pod.namespace()).withName(pod.name()).delete());
-  }
+  
 
   /// Those that ask the API.
   ///

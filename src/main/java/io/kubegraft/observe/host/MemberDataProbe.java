@@ -97,7 +97,7 @@ public final class MemberDataProbe {
             .then(
                 """
                 etcd_tools; etcd_client
-                said=$("$etcdctl" get / -w json) && list_keys "$(field "$said" revision)"
+                said=$("$etcdctl" --command-timeout=30s get / -w json) && list_keys "$(field "$said" revision)"
                 """);
     return host.drain(script.text(), lines, Duration.ofMinutes(10)).ok()
         ? Optional.of(StoredKeys.parse(lines.toString(StandardCharsets.UTF_8).lines()))

@@ -1,5 +1,7 @@
 package io.kubegraft.operation.backup;
 
+import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.cluster.StoreSize;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.ClusterState;
@@ -31,7 +33,7 @@ public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> ke
                 session.forks(),
                 host -> host.must("true", Duration.ofSeconds(30)))
             .unread(),
-        BackupFolder.room(folder));
+        BackupFolder.room(folder), new EtcdStore(session.cluster().etcd()).sizes(state.etcd()).values().stream().anyMatch(StoreSize::nearsQuota));
   }
 
   /// Nobody is asked in between, and nothing in the cluster is changed.

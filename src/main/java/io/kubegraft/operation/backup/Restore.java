@@ -1,5 +1,7 @@
 package io.kubegraft.operation.backup;
 
+import java.util.Comparator;
+import io.kubegraft.cluster.StoredKeys;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.CertificateSurvey;
@@ -106,23 +108,10 @@ public record Restore(
     members.unread().putAll(remains.unread());
     Function<String, Optional<EtcdRemains.Data>> data =
         host -> remains.on(host).flatMap(EtcdRemains::data);
-    // A member that has lost its data may have begun a cluster of its own.
-    int most =
-        members.read().values().stream().mapToInt(member -> member.listed().size()).max().orElse(0);
-    Optional<RestoreFindings.Present> present =
-        members.read().entrySet().stream()
-            .filter(member -> most > 0 && member.getValue().listed().size() == most)
-            .map(Map.Entry::getKey)
-            .flatMap(host ->
-                data
-                    .apply(host)
-                    .filter(EtcdRemains.Data::leads)
-                    .flatMap(own ->
-                        MemberDataProbe.keys(fleet.host(host))
-                            .filter(keys -> !keys.isOfANewCluster())
-                            .map(keys -> new RestoreFindings.Present(host, keys, own.bytes())))
-                    .stream())
-            .findFirst();
+    // Not the shortest list of members: one that has lost its data may have begun a cluster of its own.
+Optional<String> serving = members.read().entrySet().stream().filter(member -> data.apply(member.getKey()).filter(it -> it.leads() && !it.learner()).isPresent()).max(Comparator.comparingInt(member -> member.getValue().listed().size())).map(Map.Entry::getKey);
+Optional<StoredKeys> keys = serving.flatMap(host -> MemberDataProbe.keys(fleet.host(host)));
+Optional<RestoreFindings.Present> present = keys.filter(it -> !it.isOfANewCluster()).map(it -> new RestoreFindings.Present(serving.orElseThrow(), it, serving.flatMap(data).orElseThrow().bytes()));
     return new RestoreFindings(
         all,
         members,
@@ -131,7 +120,7 @@ public record Restore(
             .flatMap(host -> data.apply(host).flatMap(EtcdRemains.Data::revision).stream())
             .max(Long::compare)
             .orElse(0L),
-        present,
+        present, serving.isPresent() && keys.isEmpty(),
         wanted
             .undo()
             .filter(_ -> present.isPresent())

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.backup;
 
+import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.EtcdMember;
@@ -35,7 +36,7 @@ public final class BackupPlan {
   /// @param unreached of the {@link #hosts}
   /// @param room free in the folder
   public record Found(
-      ClusterState state, String clusterId, Map<String, Problem> unreached, long room) {}
+      ClusterState state, String clusterId, Map<String, Problem> unreached, long room, boolean nearsQuota) {}
 
   /// Those with a control plane or a member; the coordinator first.
   public static List<String> hosts(ClusterSpec spec, ClusterState state) {
@@ -111,8 +112,8 @@ public final class BackupPlan {
                         + host.getValue().what(),
                     host.getValue().next()))
             .toList();
-    return new Plan(
-        steps.all(), List.of(), leftOut, notes(state), spec.withJumps(hosts(spec, state)));
+    Plan plan = new Plan(steps.all(), List.of(), leftOut, notes(state), spec.withJumps(hosts(spec, state)));
+return found.nearsQuota() ? plan.with(new Note("etcd nears its quota or has reached it, and a member's database can grow while its snapshot is read", List.of(), SickMembers.DEFRAG)) : plan;
   }
 
   private static List<Note> notes(ClusterState state) {

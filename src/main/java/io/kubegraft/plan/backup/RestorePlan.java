@@ -1,5 +1,9 @@
 package io.kubegraft.plan.backup;
 
+import java.util.stream.Collectors;
+import io.kubegraft.plan.etcd.BackupFit;
+import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
 import io.kubegraft.cluster.MemberData;
@@ -60,28 +64,13 @@ public final class RestorePlan {
         found.members().read().values().stream()
             .flatMap(member -> member.restore().stream())
             .toList();
-    this.begun =
-        marks.stream()
-            .filter(mark ->
-                mark.stage() != Stage.STAGED
-                    && mark.backup().equals(wanted.backup().manifest().id())
-                    && marks.stream().allMatch(other -> other.token().equals(mark.token())))
-            .findFirst();
-    // Where etcd does not tell, a member is whoever is set up as one.
-    List<String> listed =
-        begun
-            .map(mark ->
-                mark.peers().stream().map(peer -> peer.substring(peer.indexOf('=') + 1)).toList())
-            .or(() ->
-                found
-                    .present()
-                    .flatMap(present -> found.members().on(present.host()))
-                    .map(MemberData::listed))
-            .orElse(List.of())
-            .stream()
-            .flatMap(RestorePlan::urls)
-            .toList();
-    homeless.addAll(listed);
+    Optional<RestoreMark> interrupted = marks.stream().filter(mark -> mark.stage() != Stage.STAGED && mark.backup().equals(wanted.backup().manifest().id()) && marks.stream().allMatch(other -> other.token().equals(mark.token()))).findFirst();
+List<String> known = found.members().read().values().stream().flatMap(member -> urls(member.peerUrl())).toList();
+// A member whose host has died meanwhile, and has left the inventory, is done without.
+this.begun = interrupted.filter(mark -> known.containsAll(peerUrls(mark)));
+// Where etcd does not tell, a member is whoever is set up as one.
+List<String> listed = interrupted.map(mark -> peerUrls(mark).stream().filter(known::contains).toList()).orElseGet(() -> found.listed().stream().flatMap(RestorePlan::urls).toList());
+homeless.addAll(listed);
     found
         .members()
         .read()
@@ -93,7 +82,9 @@ public final class RestorePlan {
         });
   }
 
-  private static Stream<String> urls(String list) {
+  private static List<String> peerUrls(RestoreMark mark) { return mark.peers().stream().map(peer -> peer.substring(peer.indexOf('=') + 1)).toList(); }
+
+private static Stream<String> urls(String list) {
     return Stream.of(list.split(","));
   }
 
@@ -256,22 +247,12 @@ public final class RestorePlan {
   }
 
   private List<Step> start(StepList steps, RestoreMark mark, List<Step> after) {
-    List<Step> started =
-        members.keySet().stream()
-            .map(host ->
-                steps
-                    .in(Phase.RESTORE_ETCD)
-                    .add(
-                        host,
-                        new BackupAction.Start(),
-                        "all members have the restored data by then",
-                        after))
-            .toList();
+    List<Step> started = new ArrayList<>();
+for (String host : members.keySet()) { started.add(steps.in(Phase.RESTORE_ETCD).add(host, new BackupAction.Start(), "all members have the restored data by then", started.isEmpty() ? after : List.of(started.getLast()))); }
     StoredKeys stored = wanted.backup().stored();
-    List<String> locks =
-        stored.of("leases").stream()
-            .filter(key -> StoredKeys.name(key).equals("kube-system/kubegraft"))
-            .toList();
+    // A rotation of that time has ended since, or the restore was refused.
+Set<String> ofRuns = Stream.concat(Stream.of("kubegraft", "kubegraft-reboot"), Stream.of(Rotated.values()).map(Rotation::configMap)).map("kube-system/"::concat).collect(Collectors.toSet());
+List<String> locks = Stream.concat(stored.of("leases").stream(), stored.of("configmaps").stream().filter(key -> !key.endsWith("/kubegraft"))).filter(key -> ofRuns.contains(StoredKeys.name(key))).toList();
     List<Step> settled =
         members.keySet().stream()
             .map(host ->
@@ -369,7 +350,8 @@ public final class RestorePlan {
             node -> found.present().isEmpty() && !then.contains(node),
             "these nodes have joined since. They register again, without the labels and taints that they were given later, and may get other addresses for pods: reboot them afterwards")
         .ifPresent(notes::add);
-    notes.addAll(wanted.fit().notes(found.planes().read().values()));
+    if (found.revision() < manifest.revision()) { notes.add(BackupFit.REVISION_UNKNOWN); }
+notes.addAll(wanted.fit().notes(found.planes().read().values()));
     notes.add(
         new Note(
             "the pod network, operators and other pods that watch the API are told to read anew, and are not restarted. Restart those that keep a state of their own"));

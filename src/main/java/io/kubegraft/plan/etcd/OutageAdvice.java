@@ -193,7 +193,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
 
     private Next next() {
       Next then = Next.kubegraft("status").as("check again afterwards");
-      if (outage.etcd().isFull() && gone.isEmpty()) {
+      if (outage.etcd().isFull() && !quorumLost()) {
         return SickMembers.DEFRAG;
       }
       if (quorumLost()) {

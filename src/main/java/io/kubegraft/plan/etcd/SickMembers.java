@@ -126,8 +126,7 @@ public final class SickMembers {
   public static Next disarming(EtcdAlarm alarm, String host, EtcdCommands etcd) {
     return switch (alarm) {
       case NOSPACE -> DEFRAG;
-      case CORRUPT ->
-          etcd.ctl(host, "alarm disarm").as("etcd answers again, the odd member too").then(DEEP);
+      case CORRUPT -> etcd.ctl(host, "endpoint hashkv --cluster -w table").as("shows whose data differ: stop that member, and rename its folder `member`").then(etcd.ctl(host, "alarm disarm").as("afterwards, on another member")).then(DEEP);
     };
   }
 }

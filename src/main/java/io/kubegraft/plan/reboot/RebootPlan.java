@@ -106,7 +106,8 @@ public final class RebootPlan {
     DrainObstacles drains = new DrainObstacles(state, found.webhooks(), nodeNames(going));
 
     List<Refusal> refusals = new ArrayList<>(ofRequest(all));
-    // What has made one host unfit half way may do the same to the next.
+    all.stream().filter(host -> hosts.facts(host).filter(BootFacts::busy).isPresent() && (wanted.command().isEmpty() || !going.contains(host))).forEach(host -> refusals.add(new Refusal(Code.REBOOT, host.name() + ": the command of an earlier --run still runs", Next.on(host.name(), "systemctl status kubegraft-run --no-pager").then(Next.words("wait for it, or use the same --run again")))));
+// What has made one host unfit half way may do the same to the next.
     leftOut.stream()
         .filter(left -> inTurn.stream().anyMatch(host -> host.name().equals(left.host())))
         .forEach(left ->
@@ -220,7 +221,7 @@ public final class RebootPlan {
             .map(host ->
                 section.add(
                     host.name(),
-                    new RebootAction.Return(duties(host)),
+                    new RebootAction.Return(hosts.round(host), duties(host)),
                     "an earlier run has told it to reboot",
                     List.of()))
             .toList();

@@ -1,5 +1,7 @@
 package io.kubegraft.plan.recovery;
 
+import io.kubegraft.problem.Shell;
+import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.EtcdRemains;
@@ -113,7 +115,7 @@ public record Recovery(
         return refused(blank.get());
       }
       if (voters.served()) {
-        return served();
+        return served(backup);
       }
       Map<String, EtcdRemains> alive = voters.alive();
       if (alive.size() >= voters.quorum()) {
@@ -202,7 +204,7 @@ public record Recovery(
 
     /// There is a quorum. If it is one of a single member, API servers may still have to learn
     /// that.
-    private Recovery served() {
+    private Recovery served(Optional<BackupContents> backup) {
       Optional<Map.Entry<String, EtcdRemains>> only =
           voters.count() == 1
               ? voters.alive().entrySet().stream()
@@ -218,7 +220,7 @@ public record Recovery(
             new Refusal(
                 Code.RECOVERY,
                 "etcd has its quorum, so there is nothing to recover",
-                Next.kubegraft("status").as("shows what is wrong")));
+                Next.kubegraft("status").as("shows what is wrong").then(backup.map(it -> Next.kubegraft("restore " + Shell.word(it.file())).as("takes it back to that backup")).orElse(Next.none()))));
       }
       return new Recovery(
           steps, List.of(), only.map(Map.Entry::getKey), found(), survey.silent(), List.of());
@@ -349,7 +351,7 @@ public record Recovery(
 
     private Optional<Recovery> fromBackup(BackupContents backup) {
       String taken = backup.manifest().taken().replace('T', ' ').replace("Z", " UTC");
-      List<Note> notes = new ArrayList<>(lostSince(taken, backup.manifest().revision()));
+      List<Note> notes = new ArrayList<>(lostSince(taken, backup.manifest().revision())); notes.add(BackupFit.REVISION_UNKNOWN);
       survey
           .read()
           .forEach((host, remains) ->

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.step;
 
+import io.kubegraft.problem.Code;
 import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
@@ -166,9 +167,13 @@ public sealed interface BackupAction extends Action {
     public List<String> others() {
       return List.of(through);
     }
+
+/// Else the restore would never end, and a later one from this backup would only continue it.
+@Override public boolean setsAside(Code failure) { return failure == Code.NODE_NOT_READY; }
   }
 
-  record End() implements BackupAction {
+  record End() implements BackupAction { @Override public boolean takesTurn(boolean ofSameHost) { return true; }
+
     @Override
     public Handling handling() {
       return new Handling("restored", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);

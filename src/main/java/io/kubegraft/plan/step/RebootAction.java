@@ -70,7 +70,7 @@ public sealed interface RebootAction extends Action {
   }
 
   /// For a host that an earlier run has told to reboot.
-  record Return(Duties duties) implements RebootAction {
+  record Return(String round, Duties duties) implements RebootAction {
     @Override
     public Handling handling() {
       return new Handling("return", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST).usually(60);

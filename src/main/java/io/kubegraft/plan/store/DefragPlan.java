@@ -1,5 +1,6 @@
 package io.kubegraft.plan.store;
 
+import java.util.function.Function;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
@@ -79,8 +80,11 @@ public final class DefragPlan {
   }
 
   public static Plan of(ClusterSpec spec, Found found) {
-    List<EtcdMember> members =
-        found.etcd().members().stream()
+    // A full store must not wait for a member that can only be mended when it takes writes again.
+boolean full = found.etcd().isFull();
+List<EtcdMember> down = found.etcd().members().stream().filter(member -> full && found.etcd().hasQuorum() && !member.answers()).toList();
+List<EtcdMember> members =
+        found.etcd().members().stream().filter(member -> !down.contains(member))
             .sorted(Comparator.comparing(EtcdMember::leader).thenComparing(EtcdMember::name))
             .toList();
     List<Refusal> refusals =
@@ -91,20 +95,11 @@ public final class DefragPlan {
     StepList steps = new StepList();
     StepList.Section section = steps.in(Phase.ETCD);
     EtcdMember first = Collections.min(members, Comparator.comparing(EtcdMember::name));
-    Step last =
-        section.add(
-            found.host(first),
-            Snapshots.of(first),
-            "every member's database is written anew",
-            List.of());
-    last =
-        section.add(
-            found.host(first),
-            new StoreAction.Compact(),
-            "old versions of objects take space, too",
-            List.of(last));
-    boolean full = found.etcd().isFull();
+    Step last = section.add(found.host(first), Snapshots.of(first), "every member's database is written anew", List.of());
+last = section.add(found.host(first), new StoreAction.Compact(), "old versions of objects take space, too", List.of(last));
     Set<Note> notes = new LinkedHashSet<>();
+if (!full && found.sizes().values().stream().anyMatch(StoreSize::nearsQuota)) { notes.add(new Note("a compaction writes before it frees, and so near the quota that can raise the alarm NOSPACE. Then this run stops: run it again at once")); }
+down.forEach(member -> notes.add(new Note(member.name() + " is down, and is not defragmented. It may raise the alarm again when it is back: then run this again")));
     for (EtcdMember member : members) {
       MemberData data = found.data(member);
       boolean large = !full && found.size(member).used() > BRIEF;
@@ -130,7 +125,7 @@ public final class DefragPlan {
       } else if (stopped && data.inPod()) {
         notes.add(
             new Note(
-                "a control plane asks only the member beside it, and stops with it: the leases of controller manager and scheduler move to another host"));
+                "a control plane asks only the member beside it, and stops with it: the leases of controller manager and scheduler move to another host. If that takes over 40 s, its node is NotReady meanwhile"));
       }
     }
     if (full) {
@@ -146,7 +141,7 @@ public final class DefragPlan {
               new StoreAction.Disarm(quota / 100 * 95),
               "until then every write fails",
               List.of(last));
-      for (String plane : found.planes()) {
+      for (String plane : found.planes().stream().filter(host -> down.stream().map(found::host).noneMatch(host::equals)).toList()) {
         last =
             steps
                 .in(Phase.CONTROL_PLANES)
@@ -167,7 +162,9 @@ public final class DefragPlan {
             Stream.concat(steps.hosts().stream(), found.planes().stream().limit(1)).toList()));
   }
 
-  private static Optional<Refusal> unfit(Found found, EtcdMember member) {
+  
+
+private static Optional<Refusal> unfit(Found found, EtcdMember member) {
     String host = found.host(member);
     if (member.learner() || !member.isReadable() || !found.sizes().containsKey(member.id())) {
       return Optional.of(

@@ -1,5 +1,8 @@
 package io.kubegraft.view.plan;
 
+import io.kubegraft.plan.step.RebootAction;
+import io.kubegraft.plan.step.StoreAction;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
@@ -23,8 +26,9 @@ import java.util.stream.Stream;
 /// @param change hosts that are part of the cluster already and get something changed
 /// @param remove hosts that leave the cluster; one that only leaves etcd is changed
 /// @param kubernetes the version that an upgrade ends at
+/// @param deed what it does, where numbers of hosts would not tell
 public record PlanSummary(
-    int add, Roles added, int change, int remove, Roles removed, Optional<String> kubernetes) {
+    int add, Roles added, int change, int remove, Roles removed, Optional<String> kubernetes, Optional<String> deed) {
   public static PlanSummary of(Plan plan) {
     return new PlanSummary(
         plan.newcomers().size(),
@@ -46,8 +50,18 @@ public record PlanSummary(
                       Stream.of(turn.version());
                   default -> Stream.<String>empty();
                 })
-            .reduce((_, last) -> last));
-  }
+            .reduce((_, last) -> last), deed(plan)); }
+
+private static Optional<String> deed(Plan plan) {
+return plan.steps().reversed().stream().flatMap(step -> switch (step.action()) {
+case BackupAction.Take _ -> Stream.of("back up the cluster");
+case BackupAction.End _ -> Stream.of("take the whole cluster back to a backup");
+case StoreAction.Compact _ -> Stream.of("defragment etcd");
+case StoreAction.Rebuilt _ -> Stream.of("build the etcd member on " + step.host() + " anew");
+case RebootAction.Reboot _ -> Stream.of("reboot " + Names.count(hosts(plan, RebootAction.Reboot.class::isInstance).size(), "host"));
+default -> Stream.<String>empty();
+}).findFirst();
+}
 
   private static boolean addsMember(Action action) {
     return action instanceof EtcdAction.AddLearner
@@ -70,7 +84,8 @@ public record PlanSummary(
   }
 
   public String inWords() {
-    if (kubernetes.isPresent()) {
+    if (deed.isPresent()) { return deed.get(); }
+if (kubernetes.isPresent()) {
       return "upgrade Kubernetes to " + kubernetes.get() + " on " + Names.count(change, "host");
     }
     List<String> adding = added.counts();

@@ -56,7 +56,11 @@ try() {
   live=$(cat live) own=$(in_trial hash_at "$1")
   # A hash covers what lies between the last compaction and the revision.
   compacted=$(field "$live" compact_revision)
-  if [ "$compacted" != "$(field "$own" compact_revision)" ] && [ "$compacted" -lt "$1" ]; then
+  if [ "$compacted" -lt "$(field "$own" compact_revision)" ]; then
+    # For the revision of its last compaction a member gives the hash that it had before.
+    live=$(export ETCDCTL_ENDPOINTS="$2" && hash_at 0) own=$(in_trial hash_at 0)
+    compacted=$1
+  elif [ "$compacted" != "$(field "$own" compact_revision)" ] && [ "$compacted" -lt "$1" ]; then
     in_trial "$etcdctl" --command-timeout="${seconds}s" compact --physical "$compacted" >&2
     own=$(in_trial hash_at "$1")
   fi

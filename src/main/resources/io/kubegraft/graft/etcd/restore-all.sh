@@ -61,6 +61,14 @@ swap() {
   echo "swapped${aside:+; the old data are in $aside}"
 }
 
+# A member compares its data with each peer before it answers any. Those that start together wait for each other, with
+# Kubespray's settings 15 s for each. This only saves that time; `missing` judges.
+head_start() {
+  peer=${ETCD_INITIAL_ADVERTISE_PEER_URLS%%,*}
+  end=$(($(date +%s) + 10))
+  until [ "$(date +%s)" -ge $end ] || timeout 2 openssl s_client -connect "${peer#*://}" 2>/dev/null | grep -q 'BEGIN CERT'; do sleep 0.2; done
+}
+
 # missing MEMBERS REVISION: what is not yet as it must be.
 missing() {
   said=$(ask endpoint status --cluster -w json 2>/dev/null) || { echo "not all members answer"; return; }

@@ -2,6 +2,7 @@
 # Gives back the space that a member does not use.
 : "${seconds?}"
 . ./own.sh
+. ../step/servers-away.sh
 . ../../observe/host/room.sh
 d=${ETCD_DATA_DIR:?}
 slowly() { "$etcdctl" --command-timeout="${seconds}s" "$@"; }
@@ -27,10 +28,10 @@ stopped() {
   etcd_copy
   owner=$(stat -c %u:%g "$d/member/snap/db")
   if etcd_is_pod; then
-    trap 'systemctl start kubelet.service; rm -rf "$etcd_copied"' EXIT
-    systemctl stop kubelet.service
-    for pod in kube-scheduler kube-controller-manager kube-apiserver; do end_pod $pod 20; done
-    end_pod etcd 150
+    trap 'servers_back; rm -rf "$etcd_copied"' EXIT
+    servers_away
+    # The node is not drained: after five minutes without its kubelet its pods would be evicted.
+    seconds=240
   else
     trap 'systemctl start --no-block etcd.service' EXIT
     systemctl stop etcd.service
@@ -39,7 +40,8 @@ stopped() {
   chown "$owner" "$d/member/snap/db"
 }
 
-largest() { ask endpoint status --cluster -w json | grep -o '"dbSize":[0-9]*' | cut -d : -f 2 | sort -n | tail -n 1 | grep .; }
+# Of the members that answer.
+largest() { "$etcdctl" endpoint status --cluster -w json | grep -o '"dbSize":[0-9]*' | cut -d : -f 2 | sort -n | tail -n 1 | grep .; }
 
 disarm() {
   # etcdctl clears all alarms at once.

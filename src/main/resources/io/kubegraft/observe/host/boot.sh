@@ -5,6 +5,7 @@ fact() { printf '%s\t%s\t%s\n' "$1" "$2" "${3:-}"; }
 fact boot "$(cat /proc/sys/kernel/random/boot_id)"
 fact now "$(date +%s)"
 [ ! -e /run/kubegraft-rebooting ] || fact going yes
+! systemctl is-active --quiet kubegraft-run.service || fact busy yes
 
 for mark in /run/reboot-required /run/reboot-needed; do [ ! -e $mark ] || fact required "it has $mark"; done
 if command -v needs-restarting >/dev/null && timeout 30 needs-restarting -r 2>/dev/null | grep -q 'Reboot is required'; then
@@ -29,6 +30,13 @@ for name in ssh sshd containerd crio kubelet etcd etcd-events keepalived haproxy
   program=$(unit_program $name.service)
   [ -z "$program" ] || [ -x "$program" ] || fact obstacle "$program of $name.service is gone" "systemctl cat $name.service"
 done
+
+if [ -e /etc/etcd-events.env ] && systemctl is-enabled --quiet etcd-events.service; then
+  # shellcheck disable=SC1091
+  (. /etc/etcd-events.env && ETCDCTL_API=3 etcdctl --cacert "${ETCD_TRUSTED_CA_FILE:?}" --cert "${ETCD_CERT_FILE:?}" \
+    --key "${ETCD_KEY_FILE:?}" --endpoints "${ETCD_ADVERTISE_CLIENT_URLS:?}" endpoint health --cluster) >/dev/null 2>&1 ||
+    fact obstacle "not all members of the etcd for events are healthy" "systemctl status etcd-events --no-pager"
+fi
 
 kubelet=$(unit_process kubelet)
 accepts_swap() {

@@ -26,21 +26,29 @@ there=$d
 echo "free $(room_free "$there")"
 for mark in /var/lib/kubegraft/restore/mark /var/lib/kubegraft/restore/stage /var/lib/kubegraft/etcd-rebuild; do cat "$mark" 2>/dev/null; done
 
+unmounted() (
+  for place in $(findmnt --fstab -n -o TARGET 2>/dev/null); do
+    case $(readlink -m "$d")/ in "${place%/}"/*) mountpoint -q "$place" || { echo "$place"; exit; } ;; esac
+  done
+  exit 1
+)
 last_start() {
   if etcd_is_pod; then
-    pod_logs etcd | head -n 2 | while read -r log; do tail -n 300 "$log"; done
+    pod_logs etcd | head -n 2 | while read -r log; do tail -n 3000 "$log"; done
   else
     # A start that has just begun has not failed yet: all since it last served.
-    journalctl -u etcd.service -n 1000 --no-pager -o cat 2>/dev/null | sed -n 'H; /ready to serve client requests/h; ${x;p;}'
+    journalctl -u etcd.service -n 3000 --no-pager -o cat 2>/dev/null | sed -n 'H; /ready to serve client requests/h; ${x;p;}'
   fi
 }
 if etcd_runs && list=$("$etcdctl" --command-timeout=$((3 * ${timeout_factor:?}))s member list -w simple 2>/dev/null); then
   echo "$list" | sed 's/^/member /'
+elif place=$(unmounted); then
+  echo "foreign has its data on $place, which is not mounted"
 elif [ ! -e "$d/member/snap/db" ] || ! ls "${ETCD_WAL_DIR:-$d/member/wal}"/*.wal >/dev/null 2>&1; then
   echo "damage its data are lost: $d has no database or no log"
 else
   last_start | grep -iE 'fatal|panic| C \| ' | grep -viE 'no space left|permission denied|read-only file system|already locked' |
-    grep -oiE 'tocommit\([0-9]+\) is out of range|state.commit [0-9]+ is out of range|has already been bootstrapped|crc mismatch|wal: [a-z ]*|proto: [a-z ]*|failed to (open|read) WAL|failed to recover v3 backend|database snapshot file|invalid database|checksum error|freepages|invalid freelist|page [0-9]+ already freed|page expected to be|data inconsistency' |
+    grep -oiE 'tocommit\([0-9]+\) is out of range|state.commit [0-9]+ is out of range|has already been bootstrapped|crc mismatch|wal: [a-z ]*|proto: [a-z ]*|failed to (open|read) WAL|failed to recover v3 backend|database snapshot file|invalid database|file size too small|fatal error: fault|cannot use none as id|checksum error|freepages|invalid freelist|page [0-9]+ already freed|page expected to be|data inconsistency' |
     tail -n 1 | sed 's/.*/damage its data are damaged: etcd ends at its start with "&"/'
 fi
 exit 0

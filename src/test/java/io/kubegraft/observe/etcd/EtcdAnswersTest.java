@@ -1,5 +1,7 @@
 package io.kubegraft.observe.etcd;
 
+import java.util.Map;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -83,4 +85,14 @@ final class EtcdAnswersTest {
                 .clientUrls())
         .containsExactly("https://odd-url.invalid:2379");
   }
+
+@ParameterizedTest @CsvSource({"1 2 2, 1", "2 2 2, ''", "1 0 0, ''", "1 2, ''", "3 2 2, ''"})
+void whoLeadsAloneAgainstAMajorityIsAStray(String leaders, String strays) throws Exception {
+Map<String, JsonNode> said = new TreeMap<>();
+for (String leader : leaders.split(" ")) {
+String id = Integer.toString(said.size() + 1);
+said.put(id, JSON.readTree("{\"header\":{\"member_id\":%s},\"leader\":%s}".formatted(id, leader)));
+}
+assertThat(String.join(" ", EtcdAnswers.strays(said, 3))).isEqualTo(strays);
+}
 }

@@ -50,7 +50,7 @@ class StatusNextTest {
     String next =
         next(new Health.Unhealthy("its " + EtcdAlarm.NOSPACE.inWords()), Map.of(), List.of());
 
-    assertThat(next).containsOnlyOnce("alarm disarm").doesNotContain("systemctl status etcd");
+    assertThat(next).containsOnlyOnce("kubegraft defrag").doesNotContain("systemctl status etcd");
   }
 
   @Test
