@@ -9,11 +9,12 @@ for cgroup; do echo $$ >"$cgroup/cgroup.procs"; done
 mount -t overlay "kubegraft-lab-$host" -o "lowerdir=$lower,upperdir=$upper,workdir=$work" "$root"
 
 # A reboot would wait minutes for a user's manager, whose end a container's systemd doesn't notice on version 1, and for the
-# lab's pods of shell, which ignore SIGTERM.
+# lab's pods of shell and their shims, which ignore SIGTERM.
 units=$root/usr/lib/systemd/system
-mkdir -p "$units/user@.service.d" "$units/cri-containerd-.scope.d"
+mkdir -p "$units/user@.service.d" "$units/cri-containerd-.scope.d" "$units/systemd-reboot.service.d"
 printf '[Service]\nTimeoutStopSec=1s\n' >"$units/user@.service.d/lab.conf"
 printf '[Scope]\nTimeoutStopSec=2s\n' >"$units/cri-containerd-.scope.d/lab.conf"
+printf '[Service]\nType=oneshot\nExecStart=-/usr/bin/pkill -KILL -x "containerd-shim|lab-cni"\n' >"$units/systemd-reboot.service.d/lab.conf"
 
 # SYSTEMD_SECCOMP: runc must join a session keyring. API_VFS_WRITABLE: kubelet and sysctl write to /proc/sys.
 # /var/lib/containerd is a plain folder: overlayfs cannot use a folder on an overlay as its upper one.

@@ -87,7 +87,11 @@ public final class BackupKey {
     for (OpenPGPKey.OpenPGPSecretKey key : keys) {
       try {
         secrets.add((key.isLocked() ? key.unlock(phrase) : key.unlock()).getKeyPair());
-        if (!key.getPGPPublicKey().hasRevocation() && !key.getCertificate().getPrimaryKey().getPGPPublicKey().hasRevocation()) { recipients.add(key.getPGPPublicKey()); } } catch (PGPException e) {
+        if (!key.getPGPPublicKey().hasRevocation()
+            && !key.getCertificate().getPrimaryKey().getPGPPublicKey().hasRevocation()) {
+          recipients.add(key.getPGPPublicKey());
+        }
+      } catch (PGPException e) {
         throw new BackupException(
             Code.BACKUP_FILE,
             "the password does not unlock the key in " + file,

@@ -169,7 +169,7 @@ public final class BackupReader {
         .get()
         .accept(
             new FilterInputStream(content) {
-              /// The host starts a process for each piece, so pieces are as large as they may be.
+              // The host starts a process for each piece, so pieces are as large as they may be.
               @Override
               public int read(byte[] some, int offset, int length) throws IOException {
                 int read = in.readNBytes(some, offset, length);

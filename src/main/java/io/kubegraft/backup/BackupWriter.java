@@ -38,8 +38,10 @@ public final class BackupWriter implements AutoCloseable {
   private final TarArchiveOutputStream tar;
 
   public BackupWriter(Path file, BackupKey key, BackupManifest manifest) throws IOException {
-    if (key.password.isEmpty() && key.recipients.isEmpty()) { throw new IOException("the key is revoked; restore with --no-undo"); }
-this.file = file;
+    if (key.password.isEmpty() && key.recipients.isEmpty()) {
+      throw new IOException("the key is revoked; restore with --no-undo");
+    }
+    this.file = file;
     // Only its owner can read a temporary file.
     part =
         Files.createTempFile(

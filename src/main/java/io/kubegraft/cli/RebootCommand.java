@@ -1,6 +1,5 @@
 package io.kubegraft.cli;
 
-import java.util.regex.Pattern;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.reboot.Reboot;
 import io.kubegraft.plan.reboot.RebootRequest;
@@ -12,6 +11,7 @@ import io.kubegraft.session.Stops;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,9 +46,11 @@ import picocli.CommandLine.Spec;
       "  kubegraft reboot kube_node --run 'apt-get -y upgrade' --at-once 3 -i hosts.ini"
     })
 final class RebootCommand implements Callable<Integer>, PlanningCommand {
-  private static final Pattern REBOOTS = Pattern.compile("(?m)(^|[;&|(]|\\b(then|else|sudo|systemctl) )\\s*(/\\S*/)?(reboot|shutdown|poweroff)($|[\\s;&|)])");
+  private static final Pattern REBOOTS =
+      Pattern.compile(
+          "(?m)(^|[;&|(]|\\b(then|else|sudo|systemctl) )\\s*(/\\S*/)?(reboot|shutdown|poweroff)($|[\\s;&|)])");
 
-@Parameters(
+  @Parameters(
       paramLabel = "HOST",
       arity = "0..*",
       description =
@@ -118,8 +120,12 @@ final class RebootCommand implements Callable<Integer>, PlanningCommand {
     if (command.filter(String::isBlank).isPresent()) {
       throw new InputException("--run has no command", Next.words("give it one, or leave it out"));
     }
-    if (command.filter(REBOOTS.asPredicate()).isPresent()) { throw new InputException("the command of --run must not reboot the host: kubegraft does that afterwards, when the cluster can do without it", Next.words("take that part out; --if-required reboots only where packages ask for it")); }
-Stops stops =
+    if (command.filter(REBOOTS.asPredicate()).isPresent()) {
+      throw new InputException(
+          "the command of --run must not reboot the host: kubegraft does that afterwards, when the cluster can do without it",
+          Next.words("take that part out; --if-required reboots only where packages ask for it"));
+    }
+    Stops stops =
         new Stops(
             Optional.empty(),
             turns.end(),

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 public record BootFacts(
     String bootId,
     long now,
-    boolean going, boolean busy,
+    boolean going,
+    boolean busy,
     Optional<String> required,
     List<Problem> obstacles,
     List<String> cautions,
@@ -31,8 +32,7 @@ public record BootFacts(
                 first.code(),
                 obstacles.stream()
                     .map(Problem::what)
-                    .collect(
-                        Collectors.joining("; ", "a reboot is not safe:  ", "")),
+                    .collect(Collectors.joining("; ", "a reboot is not safe:  ", "")),
                 Next.all(obstacles.stream().map(Problem::next)).thenApply()));
   }
 }

@@ -30,7 +30,8 @@ public record StoreReport(
         .or(() -> data.filter(_ -> ill).flatMap(MemberData::damage))
         .or(() ->
             data.filter(it -> ill && it.listed().size() == 1 && etcd.voters().size() > 1)
-                .map(_ -> "its data are lost: it has begun a new cluster of its own. Kubelets that ask an API server which reads from it stop their pods"))
+                .map(_ ->
+                    "its data are lost: it has begun a new cluster of its own. Kubelets that ask an API server which reads from it stop their pods"))
         .or(() ->
             hashes
                 .filter(it -> it.isOdd(member.id(), etcd.voters().size()))

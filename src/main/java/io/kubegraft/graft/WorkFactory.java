@@ -205,7 +205,9 @@ public final class WorkFactory {
                       reboot.duties().member(),
                       HealthGate.ofAll(new LiveControlPlanes(cluster, down), "before a reboot"),
                       progress));
-      case RebootAction.Return back -> Work.of(progress -> new HostReturn(cluster, host, back.duties()).await(back.round(), progress));
+      case RebootAction.Return back ->
+          Work.of(progress ->
+              new HostReturn(cluster, host, back.duties()).await(back.round(), progress));
       case TrustAction trust ->
           new TrustWorks(
                   fleet,

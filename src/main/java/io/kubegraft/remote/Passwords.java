@@ -91,7 +91,9 @@ final class Passwords {
     try {
       for (Trials trials : all.values()) {
         if (trials.right
-            && Collections.frequency(trials.forgiven, door) < MOST && trials.refusedBy.remove(door)) { trials.forgiven.add(door);
+            && Collections.frequency(trials.forgiven, door) < MOST
+            && trials.refusedBy.remove(door)) {
+          trials.forgiven.add(door);
         }
       }
     } finally {

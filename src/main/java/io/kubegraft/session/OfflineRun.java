@@ -1,6 +1,5 @@
 package io.kubegraft.session;
 
-import io.kubegraft.plan.step.Step;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.OfflineWorkFactory;
@@ -9,6 +8,7 @@ import io.kubegraft.inventory.Inventory;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
 import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -82,8 +82,11 @@ public record OfflineRun(
         lost = lock.lost();
       }
       // After the end of a restore the same command would begin anew; nodes have their own advice.
-List<Step> ends = plan.steps().stream().filter(step -> step.action() instanceof BackupAction.End).toList();
-boolean done = result.outcome() == Event.Outcome.DONE || (!ends.isEmpty() && ends.stream().allMatch(run::did));
+      List<Step> ends =
+          plan.steps().stream().filter(step -> step.action() instanceof BackupAction.End).toList();
+      boolean done =
+          result.outcome() == Event.Outcome.DONE
+              || (!ends.isEmpty() && ends.stream().allMatch(run::did));
       Proof proof =
           run.proveFromAnOutage(
               () -> Session.open(inventory, ssh), result, done ? confirmed.then() : Next.apply());

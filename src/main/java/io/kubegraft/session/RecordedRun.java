@@ -118,7 +118,9 @@ public final class RecordedRun implements AutoCloseable {
     }
   }
 
-  boolean did(Step step) { return !log.undone().contains(step.id()); }
+  boolean did(Step step) {
+    return !log.undone().contains(step.id());
+  }
 
   /// Reads the cluster once more.
   ///

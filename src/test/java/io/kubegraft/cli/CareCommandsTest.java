@@ -1,48 +1,70 @@
 package io.kubegraft.cli;
 
-import org.junit.jupiter.api.io.TempDir;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Path;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class CareCommandsTest {
-@ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
-    backup                                               | 3 | say where the backup goes
-    backup --into pom.xml                                | 3 | is no folder
-    backup --into /not/mounted/backups                   | 3 | /not/mounted is no folder
-    backup --into target --keep 0                        | 3 | must be 1 or more
-    backup --into target                                 | 3 | no terminal to ask
-    backup --into target --password-file /dev/null       | 3 | one line of text
-    backup --into target --password-file /dev/zero       | 3 | one line of text
-    backup --into target --recipient pom.xml             | 3 | no key of OpenPGP
-    backup --into target --key pom.xml                   | 3 | only opens one
-    backup --into target --verify pom.xml                | 3 | only reads a backup
-    backup --verify pom.xml --password-file pom.xml      | 4 | is no backup of kubegraft
-    restore docs                                         | 3 | is a folder
-    restore pom.xml --yes                                | 3 | --yes
-    restore pom.xml --password-file pom.xml --accept-rotated all | 3 | there is no key all
-    recover --backup pom.xml --password-file pom.xml     | 4 | is no backup of kubegraft
-    reboot k8s-nod4                                      | 3 | matches no host
-    reboot --at-once 0                                   | 3 | must be 1 or more
-    reboot --run patch&&/sbin/reboot                     | 3 | must not reboot
-    """)
-void whatCannotWorkIsRefusedBeforeAnyHostIsContacted(String typed, int exit, String answer, @TempDir Path folder) throws IOException {
-Path inventory = Files.writeString(folder.resolve("i.ini"), "[kube_control_plane]\ncp ansible_host=127.0.0.1 ansible_port=1\n[etcd]\ncp\n[kube_node]\ncp\n");
-Cli cli = Cli.run((typed + " -i " + inventory).split(" "));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          backup                                               | 3 | say where the backup goes
+          backup --into pom.xml                                | 3 | is no folder
+          backup --into /not/mounted/backups                   | 3 | /not/mounted is no folder
+          backup --into target --keep 0                        | 3 | must be 1 or more
+          backup --into target                                 | 3 | no terminal to ask
+          backup --into target --password-file /dev/null       | 3 | one line of text
+          backup --into target --password-file /dev/zero       | 3 | one line of text
+          backup --into target --recipient pom.xml             | 3 | no key of OpenPGP
+          backup --into target --key pom.xml                   | 3 | only opens one
+          backup --into target --verify pom.xml                | 3 | only reads a backup
+          backup --verify pom.xml --password-file pom.xml      | 4 | is no backup of kubegraft
+          restore docs                                         | 3 | is a folder
+          restore pom.xml --yes                                | 3 | --yes
+          restore pom.xml --password-file pom.xml --accept-rotated all | 3 | there is no key all
+          recover --backup pom.xml --password-file pom.xml     | 4 | is no backup of kubegraft
+          reboot k8s-nod4                                      | 3 | matches no host
+          reboot --at-once 0                                   | 3 | must be 1 or more
+          reboot --run patch&&/sbin/reboot                     | 3 | must not reboot
+          """)
+  void whatCannotWorkIsRefusedBeforeAnyHostIsContacted(
+      String typed, int exit, String answer, @TempDir Path folder) throws IOException {
+    Path inventory =
+        Files.writeString(
+            folder.resolve("i.ini"),
+            "[kube_control_plane]\ncp ansible_host=127.0.0.1 ansible_port=1\n[etcd]\ncp\n[kube_node]\ncp\n");
+    Cli cli = Cli.run((typed + " -i " + inventory).split(" "));
 
-assertThat(cli.complaint()).contains(answer);
-assertThat(cli.exit()).isEqualTo(exit);
-}
+    assertThat(cli.complaint()).contains(answer);
+    assertThat(cli.exit()).isEqualTo(exit);
+  }
 
-/// The file was written by the first release that had backups, with the password `secret`.
-@ParameterizedTest @ValueSource(strings = {"secret", "secret\nmore\n", "\uFEFFsecret\r\n"})
-void aBackupOfFormatOneOpensHoweverItsPasswordWasSaved(String text, @TempDir Path folder) throws IOException {
-Cli cli = Cli.run("backup", "--verify", "src/test/resources/format-1.tar.gpg", "-o", "json", "--password-file", Files.writeString(folder.resolve("password"), text).toString());
+  /// The file was written by the first release that had backups, with the password `secret`.
+  @ParameterizedTest
+  @ValueSource(strings = {"secret", "secret\nmore\n", "\uFEFFsecret\r\n"})
+  void aBackupOfFormatOneOpensHoweverItsPasswordWasSaved(String text, @TempDir Path folder)
+      throws IOException {
+    Cli cli =
+        Cli.run(
+            "backup",
+            "--verify",
+            "src/test/resources/format-1.tar.gpg",
+            "-o",
+            "json",
+            "--password-file",
+            Files.writeString(folder.resolve("password"), text).toString());
 
-assertThat(new ObjectMapper().readTree(cli.out()).at("/nodes/0").asText()).as(cli.err()).isEqualTo("cp");
-}
+    assertThat(new ObjectMapper().readTree(cli.out()).at("/nodes/0").asText())
+        .as(cli.err())
+        .isEqualTo("cp");
+  }
 }

@@ -1,8 +1,8 @@
 package io.kubegraft.model;
 
-import io.kubegraft.cluster.EtcdState;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.MemberData.Stage;
 import io.kubegraft.cluster.RebootMark;
@@ -90,12 +90,12 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
   List<Runnable> of(StoreAction action) {
     return List.of(
         switch (action) {
-          case StoreAction.Compact _ ->
-              () -> demand(cluster.hasQuorum());
+          case StoreAction.Compact _ -> () -> demand(cluster.hasQuorum());
           case StoreAction.Defrag defrag ->
               () -> {
                 Effects.refuse(QuorumRule.mayRestart(Looks.etcd(cluster), defrag.id()));
-                assertThat(cluster.snapshots).as("snapshots").isPositive(); host.etcdRuns = !defrag.stopped();
+                assertThat(cluster.snapshots).as("snapshots").isPositive();
+                host.etcdRuns = !defrag.stopped();
                 assertThat(cluster.hasQuorum()).as("a quorum meanwhile").isTrue();
                 host.etcdRuns = true;
                 host.fragmented = false;
@@ -103,7 +103,9 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
           case StoreAction.DefragFull _ -> () -> host.fragmented = false;
           case StoreAction.Disarm _ ->
               () -> {
-                assertThat(cluster.machines(it -> it.fragmented).size()).as("members that are still full").isLessThan(EtcdState.quorum(cluster.members.size()));
+                assertThat(cluster.machines(it -> it.fragmented).size())
+                    .as("members that are still full")
+                    .isLessThan(EtcdState.quorum(cluster.members.size()));
                 cluster.full = false;
               };
           case StoreAction.SetAside aside ->

@@ -37,7 +37,8 @@ final class CareLooks {
   private final ModelCluster cluster;
   long free = 1L << 40;
   long room = 1L << 40;
-  boolean bumps = true; boolean unlisted;
+  boolean bumps = true;
+  boolean unlisted;
   long revision = 900;
   StoredKeys now = stored("namespaces/default");
   ControlPlaneKeys plane = new ControlPlaneKeys("v1.35.4", KEYS);
@@ -120,7 +121,8 @@ final class CareLooks {
         looks.state(),
         "0a1b2c3d-1",
         of(host -> host.manifests || host.etcdData, _ -> "").unread(),
-        room, cluster.storeBytes > 1_800_000_000);
+        room,
+        cluster.storeBytes > 1_800_000_000);
   }
 
   RestoreFindings restore() {
@@ -138,7 +140,9 @@ final class CareLooks {
         revision,
         cluster
             .leader()
-            .map(leader -> new RestoreFindings.Present(leader.host.name, now, cluster.storeBytes)), unlisted, room);
+            .map(leader -> new RestoreFindings.Present(leader.host.name, now, cluster.storeBytes)),
+        unlisted,
+        room);
   }
 
   Defragment.Found defrag(Looks looks) {
@@ -179,7 +183,8 @@ final class CareLooks {
                 new BootFacts(
                     host.name + host.boots,
                     Surveys.NOW,
-                    false, host.busy,
+                    false,
+                    host.busy,
                     Optional.of("a new kernel").filter(_ -> host.rebootRequired),
                     host.bootObstacles,
                     List.of(),

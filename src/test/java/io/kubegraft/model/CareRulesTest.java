@@ -91,13 +91,14 @@ class CareRulesTest {
     assertThat(((BackupAction.Take) Plans.action(backup(), "backup/cp-2")).keep()).isEmpty();
   }
 
-  @Test void nearTheQuotaThePlansSayThatTheStoreCanGrow() {
-cluster.storeBytes = 1_900_000_000;
-assertThat(notes(backup())).contains("kubegraft defrag");
-assertThat(notes(defrag(cluster, care))).contains("can raise the alarm");
-}
+  @Test
+  void nearTheQuotaThePlansSayThatTheStoreCanGrow() {
+    cluster.storeBytes = 1_900_000_000;
+    assertThat(notes(backup())).contains("kubegraft defrag");
+    assertThat(notes(defrag(cluster, care))).contains("can raise the alarm");
+  }
 
-@Test
+  @Test
   void withoutRoomHereOrThereNothingBegins() {
     care.room = 0;
     assertRefused(backup(), "on this machine");
@@ -228,16 +229,26 @@ assertThat(notes(defrag(cluster, care))).contains("can raise the alarm");
     assertThat(hosts(restore(), "restore-stage")).hasSize(3);
   }
 
-  @Test void whenAHostHasDiedInARestoreTheOthersBeginAnew() {
-cluster.members.forEach(member -> member.host.restore = Optional.of(new MemberData.RestoreMark("id", "t0", cluster.peers(), 1, "", MemberData.Stage.SWAPPED)));
-cluster.machines.remove("cp-1");
-cluster.lead(cluster.members.getFirst());
-assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).mark().peers()).hasSize(2);
-}
+  @Test
+  void whenAHostHasDiedInARestoreTheOthersBeginAnew() {
+    cluster.members.forEach(member ->
+        member.host.restore =
+            Optional.of(
+                new MemberData.RestoreMark(
+                    "id", "t0", cluster.peers(), 1, "", MemberData.Stage.SWAPPED)));
+    cluster.machines.remove("cp-1");
+    cluster.lead(cluster.members.getFirst());
+    assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).mark().peers())
+        .hasSize(2);
+  }
 
-@Test void anEtcdThatIsOnlySlowDoesNotCostTheUndo() { care.unlisted = true; assertRefused(restore(), "does not list its keys"); }
+  @Test
+  void anEtcdThatIsOnlySlowDoesNotCostTheUndo() {
+    care.unlisted = true;
+    assertRefused(restore(), "does not list its keys");
+  }
 
-@Test
+  @Test
   void recoverTakesABackupOnlyIfNoMemberHasItsData() {
     cluster.members.forEach(member -> member.host.on = member.host.equals(second));
     Supplier<Plan> plan =
@@ -259,6 +270,7 @@ assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).
     assertThat(hosts(defrag(cluster, care), "defrag")).containsExactly("cp-1", "cp-2", "cp-0");
     assertThat(hosts(reboot(), "reboot"))
         .containsExactly("cp-1", "cp-2", "cp-0", "w-0", "w-1", "w-2");
+    assertThat(notes(reboot())).contains("cp-1; cp-2; cp-0; w-0; w-1, w-2");
   }
 
   @ParameterizedTest
@@ -274,7 +286,10 @@ assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).
     second.etcdRuns = false;
     assertRefused(defrag(cluster, care), "etcd2");
     assertRefused(reboot(), "etcd2");
-    cluster.full = true; assertThat(hosts(defrag(cluster, care), "defrag-full")).as("but a full store").containsExactlyInAnyOrder("cp-0", "cp-2");
+    cluster.full = true;
+    assertThat(hosts(defrag(cluster, care), "defrag-full"))
+        .as("but a full store")
+        .containsExactlyInAnyOrder("cp-0", "cp-2");
   }
 
   private Plan rebuild() {
@@ -361,10 +376,21 @@ assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).
     assertRefused(reboot(), "upgrade of node cp-1");
   }
 
-@Test void aHostThatWasMendedByHandLastMonthIsRebootedToday() {
-cluster.reboots.put("w-0", new RebootMark(CareTasks.rebooting(false, false, 1, true).round(), "x", Surveys.NOW - 30 * HostCertificate.DAY, false));
-assertThat(hosts(reboot(), "reboot")).contains("w-0");
-}
+  @Test
+  void aHostThatWasMendedByHandLastMonthIsRebootedToday() {
+    cluster.reboots.put(
+        "w-0",
+        new RebootMark(
+            CareTasks.rebooting(false, false, 1, true).round(),
+            "x",
+            Surveys.NOW - 30 * HostCertificate.DAY,
+            false));
+    assertThat(hosts(reboot(), "reboot")).contains("w-0");
+  }
 
-@Test void noHostRebootsUnderACommandThatStillRuns() { second.busy = true; assertRefused(reboot(), "still runs"); }
+  @Test
+  void noHostRebootsUnderACommandThatStillRuns() {
+    second.busy = true;
+    assertRefused(reboot(), "still runs");
+  }
 }

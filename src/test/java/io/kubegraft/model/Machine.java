@@ -77,7 +77,8 @@ final class Machine {
   String remembers = "present";
 
   int boots;
-  boolean patched; boolean busy;
+  boolean patched;
+  boolean busy;
   boolean rebootRequired;
   List<Problem> bootObstacles = List.of();
 

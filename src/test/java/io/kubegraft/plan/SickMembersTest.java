@@ -28,8 +28,7 @@ final class SickMembersTest {
     assertThat(sick).hasSize(1);
     assertThat(sick.getFirst().what())
         .startsWith("etcd member etcd1 on k8s-node1: its database has reached its quota");
-    assertThat(sick.getFirst().next().inWords(Operator.unknown()))
-        .contains("kubegraft defrag");
+    assertThat(sick.getFirst().next().inWords(Operator.unknown())).contains("kubegraft defrag");
     assertThat(new EtcdSoundness(SPEC, cluster.state(), List.of()).serving())
         .as("etcd accepts no writes, so no worker can join")
         .isPresent();

@@ -32,15 +32,18 @@ class PasswordsTest {
     assertThat(passwords.await(at("a", PASSWORD), SOON)).isEqualTo(Passwords.Turn.REFUSED_THERE);
   }
 
-  @Test void a_host_that_reboots_gets_a_right_password_twice_more() throws Exception {
-passwords.right(at("a", PASSWORD));
-for (Passwords.Turn turn : List.of(Passwords.Turn.YES, Passwords.Turn.YES, Passwords.Turn.REFUSED_THERE)) {
-passwords.wrong(at("a", PASSWORD));
-passwords.forgive(at("a", PASSWORD).door());
-assertThat(passwords.await(at("a", PASSWORD), SOON)).isEqualTo(turn);
-}}
+  @Test
+  void a_host_that_reboots_gets_a_right_password_twice_more() throws Exception {
+    passwords.right(at("a", PASSWORD));
+    for (Passwords.Turn turn :
+        List.of(Passwords.Turn.YES, Passwords.Turn.YES, Passwords.Turn.REFUSED_THERE)) {
+      passwords.wrong(at("a", PASSWORD));
+      passwords.forgive(at("a", PASSWORD).door());
+      assertThat(passwords.await(at("a", PASSWORD), SOON)).isEqualTo(turn);
+    }
+  }
 
-@Test
+  @Test
   void once_two_hosts_have_refused_it_no_other_is_asked() throws Exception {
     for (String name : List.of("a", "b")) {
       assertThat(passwords.await(at(name, PASSWORD), SOON)).isEqualTo(Passwords.Turn.YES);

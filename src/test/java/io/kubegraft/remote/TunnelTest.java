@@ -47,18 +47,26 @@ class TunnelTest {
     }
   }
 
-  @Test void a_tunnel_that_has_moved_keeps_its_port_when_its_first_host_is_gone() throws Exception {
-try (Sshd sshd = Sshd.start(folder); var fleet = SshFleet.of(List.of(sshd.access("node2")), sshd.settings()); var echo = new Echo()) {
-Host.Tunnel tunnel;
-try (var first = SshFleet.of(List.of(sshd.access("node1")), sshd.settings())) {
-Relay relay = new Relay(first.host("node1"));
-tunnel = relay.tunnel("127.0.0.1", echo.port());
-relay.moveTo(fleet.host("node2"));
-}
-try (tunnel; var socket = connect(tunnel.localPort())) { socket.getOutputStream().write(7); assertThat(socket.getInputStream().read()).isEqualTo(7); }
-}}
+  @Test
+  void a_tunnel_that_has_moved_keeps_its_port_when_its_first_host_is_gone() throws Exception {
+    try (Sshd sshd = Sshd.start(folder);
+        var fleet = SshFleet.of(List.of(sshd.access("node2")), sshd.settings());
+        var echo = new Echo()) {
+      Host.Tunnel tunnel;
+      try (var first = SshFleet.of(List.of(sshd.access("node1")), sshd.settings())) {
+        Relay relay = new Relay(first.host("node1"));
+        tunnel = relay.tunnel("127.0.0.1", echo.port());
+        relay.moveTo(fleet.host("node2"));
+      }
+      try (tunnel;
+          var socket = connect(tunnel.localPort())) {
+        socket.getOutputStream().write(7);
+        assertThat(socket.getInputStream().read()).isEqualTo(7);
+      }
+    }
+  }
 
-@Test
+  @Test
   void many_connections_share_one_tunnel() throws IOException {
     try (Sshd sshd = Sshd.start(folder);
         var fleet = SshFleet.of(List.of(sshd.access("node1")), sshd.settings());

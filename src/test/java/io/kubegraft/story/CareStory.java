@@ -1,6 +1,5 @@
 package io.kubegraft.story;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
@@ -213,25 +213,40 @@ abstract class CareStory {
         "k8s-node1",
         ETCD + "ctl del /registry/example.org/bricks/250 /registry/example.org/bricks/4");
 
-    if (lab.isOfKubeadm()) { Lab.HOSTS.subList(0, 3).forEach(host -> lab.must(host, "systemctl stop kubelet; kill -9 $(pgrep -x kube-apiserver)")); }
-run(lab, "defrag", "--yes").mustBeOk();
+    if (lab.isOfKubeadm()) {
+      Lab.HOSTS
+          .subList(0, 3)
+          .forEach(
+              host -> lab.must(host, "systemctl stop kubelet; kill -9 $(pgrep -x kube-apiserver)"));
+    }
+    run(lab, "defrag", "--yes").mustBeOk();
 
     lab.kubectl("create", "configmap", "full");
     awaitHealth(lab);
-    lab.must("k8s-node1", ETCD + "ctl del /registry/example.org/bricks/210 /registry/example.org/bricks/4");
-List<String> members = Lab.HOSTS.subList(0, 3);
-Map<String, String> before = members.stream().collect(Collectors.toMap(host -> host, host -> lab.must(host, "pgrep -x etcd")));
-try (Oracle _ = new Oracle(lab)) {
-Kubegraft kubegraft = kubegraft(lab, here);
-LocalProgram.Running running = kubegraft.start(command(lab, "defrag", "--yes"));
-kubegraft.awaitEvent(running, "step-progress", "defrag", "defragmenting");
-Lab.until("a member was stopped", LIMIT, () -> members.stream().anyMatch(host -> !lab.sh(host, "pgrep -x etcd").out().equals(before.get(host))));
-running.signal("KILL");
-running.await();
-run(lab, "defrag", "--yes").mustBeOk();
-}
-members.forEach(host -> lab.must(host, "test $(stat -c %s /var/lib/etcd/member/snap/db) -lt 140000000"));
-lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
+    lab.must(
+        "k8s-node1",
+        ETCD + "ctl del /registry/example.org/bricks/210 /registry/example.org/bricks/4");
+    List<String> members = Lab.HOSTS.subList(0, 3);
+    Map<String, String> before =
+        members.stream()
+            .collect(Collectors.toMap(host -> host, host -> lab.must(host, "pgrep -x etcd")));
+    try (Oracle _ = new Oracle(lab)) {
+      Kubegraft kubegraft = kubegraft(lab, here);
+      LocalProgram.Running running = kubegraft.start(command(lab, "defrag", "--yes"));
+      kubegraft.awaitEvent(running, "step-progress", "defrag", "defragmenting");
+      Lab.until(
+          "a member was stopped",
+          LIMIT,
+          () ->
+              members.stream()
+                  .anyMatch(host -> !lab.sh(host, "pgrep -x etcd").out().equals(before.get(host))));
+      running.signal("KILL");
+      running.await();
+      run(lab, "defrag", "--yes").mustBeOk();
+    }
+    members.forEach(
+        host -> lab.must(host, "test $(stat -c %s /var/lib/etcd/member/snap/db) -lt 140000000"));
+    lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
   }
 
   @Test
@@ -274,9 +289,13 @@ lab.must("k8s-node1", ETCD + "ctl del --prefix /registry/example.org/");
         .hasSize(3)
         .allMatch(line -> line.endsWith("false"));
     assertThat(lab.must(host, ETCD + "ctl get /story --consistency s")).contains("RIGHT-VALUE");
-    // kubeadm's first member has served an empty cluster, for which its kubelet has stopped all pods.
-boolean emptied = lab.isOfKubeadm() && host.equals("k8s-node1");
-Lab.until("its pods run", LIMIT, () -> lab.sh(host, "pgrep -x kube-proxy").out().matches(emptied ? "\\d+\n" : proxy));
+    // kubeadm's first member has served an empty cluster, for which its kubelet has stopped all
+    // pods.
+    boolean emptied = lab.isOfKubeadm() && host.equals("k8s-node1");
+    Lab.until(
+        "its pods run",
+        LIMIT,
+        () -> lab.sh(host, "pgrep -x kube-proxy").out().matches(emptied ? "\\d+\n" : proxy));
     lab.must(host, "ls -d /var/lib/etcd.before-rebuild-*/member");
     awaitHealth(lab);
   }
@@ -292,15 +311,14 @@ Lab.until("its pods run", LIMIT, () -> lab.sh(host, "pgrep -x kube-proxy").out()
               .mustBeOk();
     }
 
-    System.out.println(said.substring(said.lastIndexOf("NAME")));
+    System.out.println(said.substring(said.lastIndexOf("API client")));
     assertThat(onAll(lab, "cat /proc/sys/kernel/random/boot_id"))
         .doesNotContainAnyElementsOf(boots);
     assertThat(lab.must("k8s-node5", "cat /var/log/kubegraft/run-*.log"))
         .isEqualTo("patched k8s-node5\n");
     for (String client : List.of("API", "etcd")) {
-      assertThat(said)
-          .containsPattern(
-              client + " client with failover +[1-9][0-9,]* +0 +[0-9.]+ m?s +[1-9][0-9,]* +0 ");
+      assertThat(said.replaceAll("READS|WRITES|FAILED|STALL", "").replaceAll("\\s+", " "))
+          .containsPattern(client + " client with failover [1-9]\\d* 0 [\\d.]+ m?s [1-9]\\d* 0 ");
     }
     assertThat(lab.kubectl("get", "nodes,configmaps", "-n", "kube-system"))
         .doesNotContain("SchedulingDisabled", "kubegraft");

@@ -54,32 +54,49 @@ class KubeadmChainIT {
         .contains("server: https://" + ENDPOINT);
   }
 
-  @Test @Order(3) void itGoesBackToABackupAndIsDefragmented(Lab lab, @TempDir Path backups) {
-Kubegraft kubegraft = new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
-String inventory = inventory("k8s-node1");
-kubegraft.run("backup", "--into", backups.toString(), "-i", inventory).mustBeOk();
-lab.kubectl("delete", "configmap", "stored");
+  @Test
+  @Order(3)
+  void itGoesBackToABackupAndIsDefragmented(Lab lab, @TempDir Path backups) {
+    Kubegraft kubegraft = new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
+    String inventory = inventory("k8s-node1");
+    kubegraft.run("backup", "--into", backups.toString(), "-i", inventory).mustBeOk();
+    lab.kubectl("delete", "configmap", "stored");
 
-kubegraft.run("restore", backups.toFile().listFiles()[0].toString(), "--confirm", "kubernetes", "-i", inventory).mustBeOk();
-lab.must("k8s-node1", "export KUBECONFIG=/etc/kubernetes/admin.conf; head -c 900000 /dev/zero >/run/large; kubectl create configmap large --from-file /run/large && kubectl delete configmap large");
-String size = "stat -c %s /var/lib/etcd/member/snap/db";
-long before = Long.parseLong(lab.must("k8s-node1", size).strip());
-kubegraft.run("defrag", "--yes", "-i", inventory).mustBeOk();
+    kubegraft
+        .run(
+            "restore",
+            backups.toFile().listFiles()[0].toString(),
+            "--confirm",
+            "kubernetes",
+            "-i",
+            inventory)
+        .mustBeOk();
+    lab.must(
+        "k8s-node1",
+        "export KUBECONFIG=/etc/kubernetes/admin.conf; head -c 900000 /dev/zero >/run/large; kubectl create configmap large --from-file /run/large && kubectl delete configmap large");
+    String size = "stat -c %s /var/lib/etcd/member/snap/db";
+    long before = Long.parseLong(lab.must("k8s-node1", size).strip());
+    kubegraft.run("defrag", "--yes", "-i", inventory).mustBeOk();
 
-lab.kubectl("get", "configmap", "stored");
-assertThat(Long.parseLong(lab.must("k8s-node1", size).strip())).isLessThan(before);
-}
+    lab.kubectl("get", "configmap", "stored");
+    assertThat(Long.parseLong(lab.must("k8s-node1", size).strip())).isLessThan(before);
+  }
 
-@Test @Order(4) void itsOnlyControlPlaneReboots(Lab lab) {
-String boot = "cat /proc/sys/kernel/random/boot_id";
-String before = lab.must("k8s-node1", boot);
+  @Test
+  @Order(4)
+  void itsOnlyControlPlaneReboots(Lab lab) {
+    String boot = "cat /proc/sys/kernel/random/boot_id";
+    String before = lab.must("k8s-node1", boot);
 
-new Kubegraft(lab, state).run("reboot", "k8s-node1", "--accept-outage", "--yes", "-i", inventory("k8s-node1")).mustBeOk();
+    new Kubegraft(lab, state)
+        .run("reboot", "k8s-node1", "--accept-outage", "--yes", "-i", inventory("k8s-node1"))
+        .mustBeOk();
 
-assertThat(lab.must("k8s-node1", boot)).isNotEqualTo(before);
-}
+    assertThat(lab.must("k8s-node1", boot)).isNotEqualTo(before);
+  }
 
-@Test @Order(5)
+  @Test
+  @Order(5)
   void aControlPlaneJoinsAndIsReplaced(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     kubegraft.apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));

@@ -90,7 +90,8 @@ public record MemberRestore(Host host) {
 
   public String start() {
     if (host.read(EtcdEnv.PATH).isPresent()) {
-      new EtcdUnit(host).start(); must(script("let etcd start first").then("head_start"));
+      new EtcdUnit(host).start();
+      must(script("let etcd start first").then("head_start"));
     } else {
       must(script("start etcd's pod").then("etcd_start; systemctl start kubelet.service"));
     }

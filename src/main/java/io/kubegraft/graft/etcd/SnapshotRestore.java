@@ -38,12 +38,11 @@ public final class SnapshotRestore implements Work {
                 LIMIT)
             .strip();
     etcd.host().must("rm -f " + BackupAction.SNAPSHOT, OwnEtcd.LIMIT);
-LoneMember.start(etcd, action.folder(), action.name(), action.peerUrl(), progress);
+    LoneMember.start(etcd, action.folder(), action.name(), action.peerUrl(), progress);
     // A snapshot has the alarms of its time, and the lock of the run that made it.
     etcd.must(
         Script.of("clear alarms and old locks", "graft/etcd/own.sh")
-            .then(
-                "ask alarm disarm; ask del /registry/leases/kube-system/kubegraft"),
+            .then("ask alarm disarm; ask del /registry/leases/kube-system/kubegraft"),
         LIMIT);
     return "%s is the only member, revision %s%s"
         .formatted(action.name(), LoneMember.proven(etcd, action.revision()).revision(), aside);

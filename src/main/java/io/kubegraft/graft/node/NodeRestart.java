@@ -1,6 +1,5 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.remote.Script;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -12,12 +11,11 @@ import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Restarts a node's kubelet and kube-proxy after a restore: both remember what etcd no longer
 /// knows. The Node object is from the past, so only what is newer than the restart proves anything.
@@ -41,11 +39,16 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
     try (LiveCluster cluster = LiveCluster.on(controlPlane)) {
       KubeApi api = cluster.api();
       // The pod stays: a webhook that only kube-proxy's rules lead to could not admit another.
-host.must(Script.of("end kube-proxy", "observe/host/processes.sh").arguments(proxies(api).stream().map(proxy -> proxy.pod().id()).toList()).then("""
-    for uid; do
-      for pid in $(uid_processes "$uid"); do ! is_program "$pid" kube-proxy || kill "$pid" || :; done
-    done
-    """), LIMIT);
+      host.must(
+          Script.of("end kube-proxy", "observe/host/processes.sh")
+              .arguments(proxies(api).stream().map(proxy -> proxy.pod().id()).toList())
+              .then(
+                  """
+                  for uid; do
+                    for pid in $(uid_processes "$uid"); do ! is_program "$pid" kube-proxy || kill "$pid" || :; done
+                  done
+                  """),
+          LIMIT);
       waiting.until(
           () ->
               api.leases()
@@ -65,12 +68,10 @@ host.must(Script.of("end kube-proxy", "observe/host/processes.sh").arguments(pro
               set -> set.fullName().equals(PROXY) && set.wants(found.labels(), found.taints()))) {
         return "Ready";
       }
-      
+
       waiting.until(
           () ->
-              proxies(api).stream()
-                      .anyMatch(
-                          proxy -> proxy.isReadySince(since))
+              proxies(api).stream().anyMatch(proxy -> proxy.isReadySince(since))
                   ? Optional.empty()
                   : Optional.of(node + " has no new kube-proxy that is ready"),
           Code.NODE_NOT_READY,

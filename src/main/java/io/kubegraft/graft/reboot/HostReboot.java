@@ -1,9 +1,9 @@
 package io.kubegraft.graft.reboot;
 
-import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.graft.step.DetachedScript;
+import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.LiveCluster;
@@ -36,8 +36,8 @@ public record HostReboot(
   @Override
   public String act(Progress progress) {
     // An automatic update may be writing the next kernel.
-new PackageLock(host).awaitFree(progress);
-progress.at("checking that it can come back");
+    new PackageLock(host).awaitFree(progress);
+    progress.at("checking that it can come back");
     BootFacts facts = BootProbe.read(host);
     if (action.ifRequired() && facts.required().isEmpty()) {
       mark(facts, true);

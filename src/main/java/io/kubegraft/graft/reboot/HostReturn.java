@@ -41,8 +41,10 @@ public final class HostReturn {
   }
 
   /// @param round for which its reboot counts
-public String await(String round, Progress progress) { return await(
-        Optional.ofNullable(cluster.api().reboots().all().get(host.name())).map(mark -> new RebootMark(round, mark.bootId(), mark.at(), false))
+  public String await(String round, Progress progress) {
+    return await(
+        Optional.ofNullable(cluster.api().reboots().all().get(host.name()))
+            .map(mark -> new RebootMark(round, mark.bootId(), mark.at(), false))
             .orElseThrow(() ->
                 failure(
                     "its entry in the ConfigMap kube-system/kubegraft-reboot is gone",

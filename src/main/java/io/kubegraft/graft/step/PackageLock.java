@@ -57,9 +57,11 @@ public final class PackageLock {
   }
 
   /// Returns when nobody uses it.
-public void awaitFree(Progress progress) { awaitFree(progress, Deadline.in(patience)); }
+  public void awaitFree(Progress progress) {
+    awaitFree(progress, Deadline.in(patience));
+  }
 
-private void pause() {
+  private void pause() {
     Waiting.pause(
         pause, host.name() + ": interrupted while its package manager was in use", Next.apply());
   }

@@ -100,8 +100,6 @@ public final class Pods {
         .toList();
   }
 
-  
-
   /// Those that ask the API.
   ///
   /// @param before only those that were made until then

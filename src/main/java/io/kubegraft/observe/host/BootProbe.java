@@ -59,7 +59,8 @@ public final class BootProbe {
     return new BootFacts(
         Reported.word(all.apply("boot").getFirst()),
         now,
-        facts.containsKey("going"), facts.containsKey("busy"),
+        facts.containsKey("going"),
+        facts.containsKey("busy"),
         all.apply("required").stream().findFirst(),
         Stream.concat(obstacles, expired).toList(),
         all.apply("caution"),

@@ -1,11 +1,11 @@
 package io.kubegraft.operation.backup;
 
-import io.kubegraft.observe.etcd.EtcdStore;
-import io.kubegraft.cluster.StoreSize;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.StoreSize;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.observe.etcd.EtcdStore;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.backup.BackupPlan;
@@ -33,7 +33,9 @@ public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> ke
                 session.forks(),
                 host -> host.must("true", Duration.ofSeconds(30)))
             .unread(),
-        BackupFolder.room(folder), new EtcdStore(session.cluster().etcd()).sizes(state.etcd()).values().stream().anyMatch(StoreSize::nearsQuota));
+        BackupFolder.room(folder),
+        new EtcdStore(session.cluster().etcd())
+            .sizes(state.etcd()).values().stream().anyMatch(StoreSize::nearsQuota));
   }
 
   /// Nobody is asked in between, and nothing in the cluster is changed.

@@ -1,13 +1,12 @@
 package io.kubegraft.operation.backup;
 
-import java.util.Comparator;
-import io.kubegraft.cluster.StoredKeys;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.StoredKeys;
 import io.kubegraft.observe.ControlPlaneKeysReader;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.observe.host.CertificateProbe;
@@ -29,6 +28,7 @@ import io.kubegraft.session.OfflineRun;
 import io.kubegraft.session.RefusedException;
 import io.kubegraft.view.run.Views;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,10 +108,20 @@ public record Restore(
     members.unread().putAll(remains.unread());
     Function<String, Optional<EtcdRemains.Data>> data =
         host -> remains.on(host).flatMap(EtcdRemains::data);
-    // Not the shortest list of members: one that has lost its data may have begun a cluster of its own.
-Optional<String> serving = members.read().entrySet().stream().filter(member -> data.apply(member.getKey()).filter(it -> it.leads() && !it.learner()).isPresent()).max(Comparator.comparingInt(member -> member.getValue().listed().size())).map(Map.Entry::getKey);
-Optional<StoredKeys> keys = serving.flatMap(host -> MemberDataProbe.keys(fleet.host(host)));
-Optional<RestoreFindings.Present> present = keys.filter(it -> !it.isOfANewCluster()).map(it -> new RestoreFindings.Present(serving.orElseThrow(), it, serving.flatMap(data).orElseThrow().bytes()));
+    // Not the shortest list of members: one that has lost its data may have begun a cluster of its
+    // own.
+    Optional<String> serving =
+        members.read().entrySet().stream()
+            .filter(member ->
+                data.apply(member.getKey()).filter(it -> it.leads() && !it.learner()).isPresent())
+            .max(Comparator.comparingInt(member -> member.getValue().listed().size()))
+            .map(Map.Entry::getKey);
+    Optional<StoredKeys> keys = serving.flatMap(host -> MemberDataProbe.keys(fleet.host(host)));
+    Optional<RestoreFindings.Present> present =
+        keys.filter(it -> !it.isOfANewCluster())
+            .map(it ->
+                new RestoreFindings.Present(
+                    serving.orElseThrow(), it, serving.flatMap(data).orElseThrow().bytes()));
     return new RestoreFindings(
         all,
         members,
@@ -120,7 +130,8 @@ Optional<RestoreFindings.Present> present = keys.filter(it -> !it.isOfANewCluste
             .flatMap(host -> data.apply(host).flatMap(EtcdRemains.Data::revision).stream())
             .max(Long::compare)
             .orElse(0L),
-        present, serving.isPresent() && keys.isEmpty(),
+        present,
+        serving.isPresent() && keys.isEmpty(),
         wanted
             .undo()
             .filter(_ -> present.isPresent())

@@ -87,6 +87,7 @@ public record Reboot(RebootRequest wanted, Stops stops) implements Operation<Reb
   public void ended(Session session) {
     KubeApi api = session.cluster().api();
     long now = api.time().instant().getEpochSecond();
-    api.reboots().forget(mark -> mark.round().equals(wanted.round()) || (mark.back() && mark.isStale(now)));
+    api.reboots()
+        .forget(mark -> mark.round().equals(wanted.round()) || (mark.back() && mark.isStale(now)));
   }
 }

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.Component;
 import io.kubegraft.cluster.EtcdMember;
@@ -8,6 +7,7 @@ import io.kubegraft.cluster.Reported;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.BackupAction;
@@ -36,7 +36,11 @@ public final class BackupPlan {
   /// @param unreached of the {@link #hosts}
   /// @param room free in the folder
   public record Found(
-      ClusterState state, String clusterId, Map<String, Problem> unreached, long room, boolean nearsQuota) {}
+      ClusterState state,
+      String clusterId,
+      Map<String, Problem> unreached,
+      long room,
+      boolean nearsQuota) {}
 
   /// Those with a control plane or a member; the coordinator first.
   public static List<String> hosts(ClusterSpec spec, ClusterState state) {
@@ -112,12 +116,19 @@ public final class BackupPlan {
                         + host.getValue().what(),
                     host.getValue().next()))
             .toList();
-    Plan plan = new Plan(steps.all(), List.of(), leftOut, notes(state), spec.withJumps(hosts(spec, state)));
-return found.nearsQuota() ? plan.with(new Note("etcd nears its quota or has reached it, and a member's database can grow while its snapshot is read", List.of(), SickMembers.DEFRAG)) : plan;
+    Plan plan =
+        new Plan(steps.all(), List.of(), leftOut, notes(state), spec.withJumps(hosts(spec, state)));
+    return found.nearsQuota()
+        ? plan.with(
+            new Note(
+                "etcd nears its quota or has reached it, and a member's database can grow while its snapshot is read",
+                List.of(),
+                SickMembers.DEFRAG))
+        : plan;
   }
 
   private static List<Note> notes(ClusterState state) {
-    return Stream.ofNullable(state.settings().components().get(Component.Name.API_SERVER))
+    return Optional.ofNullable(state.settings().components().get(Component.Name.API_SERVER)).stream()
         .flatMap(
             server -> server.flags().getOrDefault("etcd-servers-overrides", List.of()).stream())
         .map(value ->

@@ -43,7 +43,10 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
                 why.next()
                     .then(
                         Next.kubegraft("remove " + host + " --offline")
-                            .as("if it is dead, and the API answers")).then(Next.edit("the inventory", "delete " + host + ", if it is dead and stays off"))
+                            .as("if it is dead, and the API answers"))
+                    .then(
+                        Next.edit(
+                            "the inventory", "delete " + host + ", if it is dead and stays off"))
                     .then(
                         Next.kubegraft("recover --backup " + Shell.word(wanted.backup().file()))
                             .as("if etcd's quorum is lost for good")))));
@@ -72,8 +75,15 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
   /// @param members by host, of the restored cluster
   List<Refusal> beforeBeginning(Map<String, MemberData> members) {
     List<Refusal> refusals = new ArrayList<>(wanted.fit().refusals(found.planes().read().values()));
-    if (found.unlisted() && wanted.undo().isPresent()) { refusals.add(new Refusal(Code.RESTORE, "etcd has a leader, but does not list its keys, so the present can neither be compared nor saved", Next.kubegraft("status").then(Next.applyWith("--no-undo").as("goes on without that")))); }
-members.forEach((host, member) -> unfit(host, member).ifPresent(refusals::add));
+    if (found.unlisted() && wanted.undo().isPresent()) {
+      refusals.add(
+          new Refusal(
+              Code.RESTORE,
+              "etcd has a leader, but does not list its keys, so the present can neither be compared nor saved",
+              Next.kubegraft("status")
+                  .then(Next.applyWith("--no-undo").as("goes on without that"))));
+    }
+    members.forEach((host, member) -> unfit(host, member).ifPresent(refusals::add));
     found
         .present()
         .ifPresent(present -> {

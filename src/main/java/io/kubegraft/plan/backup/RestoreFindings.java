@@ -1,12 +1,12 @@
 package io.kubegraft.plan.backup;
 
-import java.util.Comparator;
-import java.util.List;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.StoredKeys;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// What a restore is planned from. All of it is read on hosts, without the API.
@@ -22,12 +22,19 @@ public record RestoreFindings(
     HostAnswers<MemberData> members,
     HostAnswers<ControlPlaneKeys> planes,
     long revision,
-    Optional<Present> present, boolean unlisted,
+    Optional<Present> present,
+    boolean unlisted,
     long room) {
   /// @param host whose member has told it
   public record Present(String host, StoredKeys stored, long bytes) {}
 
-/// The members as etcd lists them; empty if it does not. One that has lost its data may have begun
-/// a cluster of its own.
-List<String> listed() { return members.read().values().stream().map(MemberData::listed).filter(list -> list.size() > 1 || present.isPresent()).max(Comparator.comparingInt(List::size)).orElse(List.of()); }
+  /// The members as etcd lists them; empty if it does not. One that has lost its data may have
+  /// begun a cluster of its own.
+  List<String> listed() {
+    return members.read().values().stream()
+        .map(MemberData::listed)
+        .filter(list -> list.size() > 1 || present.isPresent())
+        .max(Comparator.comparingInt(List::size))
+        .orElse(List.of());
+  }
 }

@@ -1,17 +1,16 @@
 package io.kubegraft.plan.backup;
 
-import java.util.stream.Collectors;
-import io.kubegraft.plan.etcd.BackupFit;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.MemberData.RestoreMark;
 import io.kubegraft.cluster.MemberData.Stage;
+import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.StoredKeys;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.LeftOut;
@@ -33,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Takes the whole cluster back to a backup.
@@ -64,13 +64,23 @@ public final class RestorePlan {
         found.members().read().values().stream()
             .flatMap(member -> member.restore().stream())
             .toList();
-    Optional<RestoreMark> interrupted = marks.stream().filter(mark -> mark.stage() != Stage.STAGED && mark.backup().equals(wanted.backup().manifest().id()) && marks.stream().allMatch(other -> other.token().equals(mark.token()))).findFirst();
-List<String> known = found.members().read().values().stream().flatMap(member -> urls(member.peerUrl())).toList();
-// A member whose host has died meanwhile, and has left the inventory, is done without.
-this.begun = interrupted.filter(mark -> known.containsAll(peerUrls(mark)));
-// Where etcd does not tell, a member is whoever is set up as one.
-List<String> listed = interrupted.map(mark -> peerUrls(mark).stream().filter(known::contains).toList()).orElseGet(() -> found.listed().stream().flatMap(RestorePlan::urls).toList());
-homeless.addAll(listed);
+    Optional<RestoreMark> interrupted =
+        marks.stream()
+            .filter(mark ->
+                mark.stage() != Stage.STAGED
+                    && mark.backup().equals(wanted.backup().manifest().id())
+                    && marks.stream().allMatch(other -> other.token().equals(mark.token())))
+            .findFirst();
+    List<String> known =
+        found.members().read().values().stream().flatMap(member -> urls(member.peerUrl())).toList();
+    // A member whose host has died meanwhile, and has left the inventory, is done without.
+    this.begun = interrupted.filter(mark -> known.containsAll(peerUrls(mark)));
+    // Where etcd does not tell, a member is whoever is set up as one.
+    List<String> listed =
+        interrupted
+            .map(mark -> peerUrls(mark).stream().filter(known::contains).toList())
+            .orElseGet(() -> found.listed().stream().flatMap(RestorePlan::urls).toList());
+    homeless.addAll(listed);
     found
         .members()
         .read()
@@ -82,9 +92,11 @@ homeless.addAll(listed);
         });
   }
 
-  private static List<String> peerUrls(RestoreMark mark) { return mark.peers().stream().map(peer -> peer.substring(peer.indexOf('=') + 1)).toList(); }
+  private static List<String> peerUrls(RestoreMark mark) {
+    return mark.peers().stream().map(peer -> peer.substring(peer.indexOf('=') + 1)).toList();
+  }
 
-private static Stream<String> urls(String list) {
+  private static Stream<String> urls(String list) {
     return Stream.of(list.split(","));
   }
 
@@ -248,11 +260,30 @@ private static Stream<String> urls(String list) {
 
   private List<Step> start(StepList steps, RestoreMark mark, List<Step> after) {
     List<Step> started = new ArrayList<>();
-for (String host : members.keySet()) { started.add(steps.in(Phase.RESTORE_ETCD).add(host, new BackupAction.Start(), "all members have the restored data by then", started.isEmpty() ? after : List.of(started.getLast()))); }
+    for (String host : members.keySet()) {
+      started.add(
+          steps
+              .in(Phase.RESTORE_ETCD)
+              .add(
+                  host,
+                  new BackupAction.Start(),
+                  "all members have the restored data by then",
+                  started.isEmpty() ? after : List.of(started.getLast())));
+    }
     StoredKeys stored = wanted.backup().stored();
     // A rotation of that time has ended since, or the restore was refused.
-Set<String> ofRuns = Stream.concat(Stream.of("kubegraft", "kubegraft-reboot"), Stream.of(Rotated.values()).map(Rotation::configMap)).map("kube-system/"::concat).collect(Collectors.toSet());
-List<String> locks = Stream.concat(stored.of("leases").stream(), stored.of("configmaps").stream().filter(key -> !key.endsWith("/kubegraft"))).filter(key -> ofRuns.contains(StoredKeys.name(key))).toList();
+    Set<String> ofRuns =
+        Stream.concat(
+                Stream.of("kubegraft", "kubegraft-reboot"),
+                Stream.of(Rotated.values()).map(Rotation::configMap))
+            .map("kube-system/"::concat)
+            .collect(Collectors.toSet());
+    List<String> locks =
+        Stream.concat(
+                stored.of("leases").stream(),
+                stored.of("configmaps").stream().filter(key -> !key.endsWith("/kubegraft")))
+            .filter(key -> ofRuns.contains(StoredKeys.name(key)))
+            .toList();
     List<Step> settled =
         members.keySet().stream()
             .map(host ->
@@ -350,8 +381,10 @@ List<String> locks = Stream.concat(stored.of("leases").stream(), stored.of("conf
             node -> found.present().isEmpty() && !then.contains(node),
             "these nodes have joined since. They register again, without the labels and taints that they were given later, and may get other addresses for pods: reboot them afterwards")
         .ifPresent(notes::add);
-    if (found.revision() < manifest.revision()) { notes.add(BackupFit.REVISION_UNKNOWN); }
-notes.addAll(wanted.fit().notes(found.planes().read().values()));
+    if (found.revision() < manifest.revision()) {
+      notes.add(BackupFit.REVISION_UNKNOWN);
+    }
+    notes.addAll(wanted.fit().notes(found.planes().read().values()));
     notes.add(
         new Note(
             "the pod network, operators and other pods that watch the API are told to read anew, and are not restarted. Restart those that keep a state of their own"));

@@ -19,9 +19,11 @@ import java.util.stream.Stream;
 ///
 /// @param accepted keys that may have been rotated since (`--accept-rotated`)
 public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
-  public static final Note REVISION_UNKNOWN = new Note("no member tells the last revision. If the cluster was restored before, since this backup, clients may have seen a higher one than it gets now: then restart all pods that watch the API");
+  public static final Note REVISION_UNKNOWN =
+      new Note(
+          "no member tells the last revision. If the cluster was restored before, since this backup, clients may have seen a higher one than it gets now: then restart all pods that watch the API");
 
-public List<Refusal> refusals(Collection<ControlPlaneKeys> planes) {
+  public List<Refusal> refusals(Collection<ControlPlaneKeys> planes) {
     return planes.stream().flatMap(plane -> refusals(plane).stream()).distinct().toList();
   }
 

@@ -126,7 +126,11 @@ public final class SickMembers {
   public static Next disarming(EtcdAlarm alarm, String host, EtcdCommands etcd) {
     return switch (alarm) {
       case NOSPACE -> DEFRAG;
-      case CORRUPT -> etcd.ctl(host, "endpoint hashkv --cluster -w table").as("shows whose data differ: stop that member, and rename its folder `member`").then(etcd.ctl(host, "alarm disarm").as("afterwards, on another member")).then(DEEP);
+      case CORRUPT ->
+          etcd.ctl(host, "endpoint hashkv --cluster -w table")
+              .as("shows whose data differ: stop that member, and rename its folder `member`")
+              .then(etcd.ctl(host, "alarm disarm").as("afterwards, on another member"))
+              .then(DEEP);
     };
   }
 }

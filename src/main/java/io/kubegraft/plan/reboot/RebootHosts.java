@@ -1,10 +1,10 @@
 package io.kubegraft.plan.reboot;
 
-import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.inventory.ClusterSpec;
@@ -84,14 +84,27 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
   /// Whether the same command has rebooted it. One that is just returning needs no second boot for
   /// any command that runs nothing.
   boolean isDone(HostSpec host) {
-return mark(host).filter(mark -> facts(host).filter(it -> mark.isStale(it.now()) || asksAgain(it, mark)).isEmpty())
-.filter(mark -> mark.round().equals(wanted.round()) ? mark.back() || isReturning(host) : isReturning(host) && wanted.covers(host.name()) && wanted.command().isEmpty()).isPresent(); }
+    return mark(host)
+        .filter(mark ->
+            facts(host).filter(it -> mark.isStale(it.now()) || asksAgain(it, mark)).isEmpty())
+        .filter(mark ->
+            mark.round().equals(wanted.round())
+                ? mark.back() || isReturning(host)
+                : isReturning(host) && wanted.covers(host.name()) && wanted.command().isEmpty())
+        .isPresent();
+  }
 
-/// A round in which some host was left out never ends, and must not hide the next night's kernel.
-private boolean asksAgain(BootFacts facts, RebootMark mark) { return wanted.ifRequired() && facts.required().isPresent() && facts.now() - mark.at() > HostCertificate.DAY / 2; }
+  /// A round in which some host was left out never ends, and must not hide the next night's kernel.
+  private boolean asksAgain(BootFacts facts, RebootMark mark) {
+    return wanted.ifRequired()
+        && facts.required().isPresent()
+        && facts.now() - mark.at() > HostCertificate.DAY / 2;
+  }
 
-/// For which command its reboot counts.
-String round(HostSpec host) { return isDone(host) ? wanted.round() : mark(host).orElseThrow().round(); }
+  /// For which command its reboot counts.
+  String round(HostSpec host) {
+    return isDone(host) ? wanted.round() : mark(host).orElseThrow().round();
+  }
 
   /// Of a host that does not answer, that is not known: it is left out.
   boolean isDue(HostSpec host) {
@@ -111,7 +124,13 @@ String round(HostSpec host) { return isDone(host) ? wanted.round() : mark(host).
                     new Problem(
                         Code.REBOOT,
                         "kubegraft itself runs on it",
-                        Next.kubegraft("reboot " + host.name()).as("from another machine").then(Next.words("here, leave it out with a pattern such as 'all:!" + host.name() + "'")))))
+                        Next.kubegraft("reboot " + host.name())
+                            .as("from another machine")
+                            .then(
+                                Next.words(
+                                    "here, leave it out with a pattern such as 'all:!"
+                                        + host.name()
+                                        + "'")))))
         .or(() ->
             node(host)
                 .filter(it -> !it.ready().isHealthy() && !isInItsTurn(host, found.state()))

@@ -106,8 +106,18 @@ public final class RebootPlan {
     DrainObstacles drains = new DrainObstacles(state, found.webhooks(), nodeNames(going));
 
     List<Refusal> refusals = new ArrayList<>(ofRequest(all));
-    all.stream().filter(host -> hosts.facts(host).filter(BootFacts::busy).isPresent() && (wanted.command().isEmpty() || !going.contains(host))).forEach(host -> refusals.add(new Refusal(Code.REBOOT, host.name() + ": the command of an earlier --run still runs", Next.on(host.name(), "systemctl status kubegraft-run --no-pager").then(Next.words("wait for it, or use the same --run again")))));
-// What has made one host unfit half way may do the same to the next.
+    all.stream()
+        .filter(host ->
+            hosts.facts(host).filter(BootFacts::busy).isPresent()
+                && (wanted.command().isEmpty() || !going.contains(host)))
+        .forEach(host ->
+            refusals.add(
+                new Refusal(
+                    Code.REBOOT,
+                    host.name() + ": the command of an earlier --run still runs",
+                    Next.on(host.name(), "systemctl status kubegraft-run --no-pager")
+                        .then(Next.words("wait for it, or use the same --run again")))));
+    // What has made one host unfit half way may do the same to the next.
     leftOut.stream()
         .filter(left -> inTurn.stream().anyMatch(host -> host.name().equals(left.host())))
         .forEach(left ->
@@ -149,7 +159,7 @@ public final class RebootPlan {
         steps.all(),
         List.of(),
         leftOut,
-        Stream.concat(notes(all, going).stream(), drains.notes().stream()).toList(),
+        Stream.concat(notes(all, waves).stream(), drains.notes().stream()).toList(),
         spec.withJumps(opens));
   }
 
@@ -325,8 +335,21 @@ public final class RebootPlan {
         after);
   }
 
-  private List<Note> notes(List<HostSpec> all, List<HostSpec> going) {
+  private List<Note> notes(List<HostSpec> all, List<List<HostSpec>> waves) {
+    List<HostSpec> going = waves.stream().flatMap(List::stream).toList();
     List<Note> notes = new ArrayList<>();
+    if (waves.size() > 1) {
+      notes.add(
+          new Note(
+              "the waves, in their order: "
+                  + waves.stream()
+                      .limit(Many.LINES)
+                      .map(wave -> Many.names(wave.stream().map(HostSpec::name).toList()))
+                      .collect(Collectors.joining("; "))
+                  + (waves.size() > Many.LINES
+                      ? "; and " + (waves.size() - Many.LINES) + " more"
+                      : "")));
+    }
     List<String> done = all.stream().filter(hosts::isDone).map(HostSpec::name).toList();
     if (!done.isEmpty()) {
       notes.add(

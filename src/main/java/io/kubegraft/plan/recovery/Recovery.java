@@ -1,7 +1,5 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.problem.Shell;
-import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.EtcdRemains;
@@ -9,6 +7,7 @@ import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -16,6 +15,7 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -220,7 +220,14 @@ public record Recovery(
             new Refusal(
                 Code.RECOVERY,
                 "etcd has its quorum, so there is nothing to recover",
-                Next.kubegraft("status").as("shows what is wrong").then(backup.map(it -> Next.kubegraft("restore " + Shell.word(it.file())).as("takes it back to that backup")).orElse(Next.none()))));
+                Next.kubegraft("status")
+                    .as("shows what is wrong")
+                    .then(
+                        backup
+                            .map(it ->
+                                Next.kubegraft("restore " + Shell.word(it.file()))
+                                    .as("takes it back to that backup"))
+                            .orElse(Next.none()))));
       }
       return new Recovery(
           steps, List.of(), only.map(Map.Entry::getKey), found(), survey.silent(), List.of());
@@ -351,7 +358,8 @@ public record Recovery(
 
     private Optional<Recovery> fromBackup(BackupContents backup) {
       String taken = backup.manifest().taken().replace('T', ' ').replace("Z", " UTC");
-      List<Note> notes = new ArrayList<>(lostSince(taken, backup.manifest().revision())); notes.add(BackupFit.REVISION_UNKNOWN);
+      List<Note> notes = new ArrayList<>(lostSince(taken, backup.manifest().revision()));
+      notes.add(BackupFit.REVISION_UNKNOWN);
       survey
           .read()
           .forEach((host, remains) ->

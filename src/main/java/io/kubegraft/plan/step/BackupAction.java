@@ -1,6 +1,5 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.problem.Code;
 import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
@@ -8,6 +7,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.MemberData;
+import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
 
@@ -168,11 +168,18 @@ public sealed interface BackupAction extends Action {
       return List.of(through);
     }
 
-/// Else the restore would never end, and a later one from this backup would only continue it.
-@Override public boolean setsAside(Code failure) { return failure == Code.NODE_NOT_READY; }
+    /// Else the restore would never end, and a later one from this backup would only continue it.
+    @Override
+    public boolean setsAside(Code failure) {
+      return failure == Code.NODE_NOT_READY;
+    }
   }
 
-  record End() implements BackupAction { @Override public boolean takesTurn(boolean ofSameHost) { return true; }
+  record End() implements BackupAction {
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return true;
+    }
 
     @Override
     public Handling handling() {

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.store;
 
-import java.util.function.Function;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
@@ -81,10 +80,14 @@ public final class DefragPlan {
 
   public static Plan of(ClusterSpec spec, Found found) {
     // A full store must not wait for a member that can only be mended when it takes writes again.
-boolean full = found.etcd().isFull();
-List<EtcdMember> down = found.etcd().members().stream().filter(member -> full && found.etcd().hasQuorum() && !member.answers()).toList();
-List<EtcdMember> members =
-        found.etcd().members().stream().filter(member -> !down.contains(member))
+    boolean full = found.etcd().isFull();
+    List<EtcdMember> down =
+        found.etcd().members().stream()
+            .filter(member -> full && found.etcd().hasQuorum() && !member.answers())
+            .toList();
+    List<EtcdMember> members =
+        found.etcd().members().stream()
+            .filter(member -> !down.contains(member))
             .sorted(Comparator.comparing(EtcdMember::leader).thenComparing(EtcdMember::name))
             .toList();
     List<Refusal> refusals =
@@ -95,11 +98,29 @@ List<EtcdMember> members =
     StepList steps = new StepList();
     StepList.Section section = steps.in(Phase.ETCD);
     EtcdMember first = Collections.min(members, Comparator.comparing(EtcdMember::name));
-    Step last = section.add(found.host(first), Snapshots.of(first), "every member's database is written anew", List.of());
-last = section.add(found.host(first), new StoreAction.Compact(), "old versions of objects take space, too", List.of(last));
+    Step last =
+        section.add(
+            found.host(first),
+            Snapshots.of(first),
+            "every member's database is written anew",
+            List.of());
+    last =
+        section.add(
+            found.host(first),
+            new StoreAction.Compact(),
+            "old versions of objects take space, too",
+            List.of(last));
     Set<Note> notes = new LinkedHashSet<>();
-if (!full && found.sizes().values().stream().anyMatch(StoreSize::nearsQuota)) { notes.add(new Note("a compaction writes before it frees, and so near the quota that can raise the alarm NOSPACE. Then this run stops: run it again at once")); }
-down.forEach(member -> notes.add(new Note(member.name() + " is down, and is not defragmented. It may raise the alarm again when it is back: then run this again")));
+    if (!full && found.sizes().values().stream().anyMatch(StoreSize::nearsQuota)) {
+      notes.add(
+          new Note(
+              "a compaction writes before it frees, and so near the quota that can raise the alarm NOSPACE. Then this run stops: run it again at once"));
+    }
+    down.forEach(member ->
+        notes.add(
+            new Note(
+                member.name()
+                    + " is down, and is not defragmented. It may raise the alarm again when it is back: then run this again")));
     for (EtcdMember member : members) {
       MemberData data = found.data(member);
       boolean large = !full && found.size(member).used() > BRIEF;
@@ -141,7 +162,10 @@ down.forEach(member -> notes.add(new Note(member.name() + " is down, and is not 
               new StoreAction.Disarm(quota / 100 * 95),
               "until then every write fails",
               List.of(last));
-      for (String plane : found.planes().stream().filter(host -> down.stream().map(found::host).noneMatch(host::equals)).toList()) {
+      for (String plane :
+          found.planes().stream()
+              .filter(host -> down.stream().map(found::host).noneMatch(host::equals))
+              .toList()) {
         last =
             steps
                 .in(Phase.CONTROL_PLANES)
@@ -162,9 +186,7 @@ down.forEach(member -> notes.add(new Note(member.name() + " is down, and is not 
             Stream.concat(steps.hosts().stream(), found.planes().stream().limit(1)).toList()));
   }
 
-  
-
-private static Optional<Refusal> unfit(Found found, EtcdMember member) {
+  private static Optional<Refusal> unfit(Found found, EtcdMember member) {
     String host = found.host(member);
     if (member.learner() || !member.isReadable() || !found.sizes().containsKey(member.id())) {
       return Optional.of(

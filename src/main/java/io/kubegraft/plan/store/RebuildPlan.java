@@ -72,7 +72,13 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
         member()
             .filter(member ->
                 data.rebuilt().map(member.id()::equals).orElse(true)
-                    || (EtcdHosts.isStartedVoter(member) && (data.damage().isPresent() || found.store().hashes().filter(it -> it.isOdd(member.id(), state.etcd().voters().size())).isPresent())));
+                    || (EtcdHosts.isStartedVoter(member)
+                        && (data.damage().isPresent()
+                            || found
+                                .store()
+                                .hashes()
+                                .filter(it -> it.isOdd(member.id(), state.etcd().voters().size()))
+                                .isPresent())));
     Optional<Refusal> refusal = refusal();
     if (refusal.isPresent()) {
       return Plan.refused(refusal.get());
@@ -207,7 +213,9 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
                 SickMembers.DEEP)
             : new Refusal(
                 Code.ETCD_REBUILD,
-                member.name() + " does not answer, but it " + found.data().foreign().orElse("has its data, and its log tells of no damage"),
+                member.name()
+                    + " does not answer, but it "
+                    + found.data().foreign().orElse("has its data, and its log tells of no damage"),
                 new EtcdCommands(found.state())
                     .start(host.name())
                     .then(

@@ -1,15 +1,15 @@
 package io.kubegraft.view.plan;
 
-import io.kubegraft.plan.step.RebootAction;
-import io.kubegraft.plan.step.StoreAction;
-import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.view.text.Names;
@@ -28,7 +28,13 @@ import java.util.stream.Stream;
 /// @param kubernetes the version that an upgrade ends at
 /// @param deed what it does, where numbers of hosts would not tell
 public record PlanSummary(
-    int add, Roles added, int change, int remove, Roles removed, Optional<String> kubernetes, Optional<String> deed) {
+    int add,
+    Roles added,
+    int change,
+    int remove,
+    Roles removed,
+    Optional<String> kubernetes,
+    Optional<String> deed) {
   public static PlanSummary of(Plan plan) {
     return new PlanSummary(
         plan.newcomers().size(),
@@ -50,18 +56,28 @@ public record PlanSummary(
                       Stream.of(turn.version());
                   default -> Stream.<String>empty();
                 })
-            .reduce((_, last) -> last), deed(plan)); }
+            .reduce((_, last) -> last),
+        deed(plan));
+  }
 
-private static Optional<String> deed(Plan plan) {
-return plan.steps().reversed().stream().flatMap(step -> switch (step.action()) {
-case BackupAction.Take _ -> Stream.of("back up the cluster");
-case BackupAction.End _ -> Stream.of("take the whole cluster back to a backup");
-case StoreAction.Compact _ -> Stream.of("defragment etcd");
-case StoreAction.Rebuilt _ -> Stream.of("build the etcd member on " + step.host() + " anew");
-case RebootAction.Reboot _ -> Stream.of("reboot " + Names.count(hosts(plan, RebootAction.Reboot.class::isInstance).size(), "host"));
-default -> Stream.<String>empty();
-}).findFirst();
-}
+  private static Optional<String> deed(Plan plan) {
+    return plan.steps().reversed().stream()
+        .flatMap(step ->
+            switch (step.action()) {
+              case BackupAction.Take _ -> Stream.of("back up the cluster");
+              case BackupAction.End _ -> Stream.of("take the whole cluster back to a backup");
+              case StoreAction.Compact _ -> Stream.of("defragment etcd");
+              case StoreAction.Rebuilt _ ->
+                  Stream.of("build the etcd member on " + step.host() + " anew");
+              case RebootAction.Reboot _ ->
+                  Stream.of(
+                      "reboot "
+                          + Names.count(
+                              hosts(plan, RebootAction.Reboot.class::isInstance).size(), "host"));
+              default -> Stream.<String>empty();
+            })
+        .findFirst();
+  }
 
   private static boolean addsMember(Action action) {
     return action instanceof EtcdAction.AddLearner
@@ -84,8 +100,10 @@ default -> Stream.<String>empty();
   }
 
   public String inWords() {
-    if (deed.isPresent()) { return deed.get(); }
-if (kubernetes.isPresent()) {
+    if (deed.isPresent()) {
+      return deed.get();
+    }
+    if (kubernetes.isPresent()) {
       return "upgrade Kubernetes to " + kubernetes.get() + " on " + Names.count(change, "host");
     }
     List<String> adding = added.counts();

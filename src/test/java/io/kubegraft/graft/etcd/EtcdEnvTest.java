@@ -189,11 +189,17 @@ class EtcdEnvTest {
     return "https://10.200.70.12:" + port;
   }
 
-@Test void aPodThatJoinsAgainGetsAllPeersAndNeverBeginsACluster() {
-String joining = "  - --initial-cluster=a=u,b=v\n  - --initial-cluster-state=existing\n  - --name=a\n";
-for (String flags : List.of("  - --initial-cluster=a=u\n", "  - '--initial-cluster-state=new'\n  - --force-new-cluster\n  - \"--initial-cluster=a=u\"\n")) {
-assertThat(EtcdEnv.joining(flags + "  - --name=a\n", List.of("a=u", "b=v"))).contains(joining);
-}
-assertThat(EtcdEnv.joining("command: [etcd, --initial-cluster=a=u]\n", List.of())).isEmpty();
-}
+  @Test
+  void aPodThatJoinsAgainGetsAllPeersAndNeverBeginsACluster() {
+    String joining =
+        "  - --initial-cluster=a=u,b=v\n  - --initial-cluster-state=existing\n  - --name=a\n";
+    for (String flags :
+        List.of(
+            "  - --initial-cluster=a=u\n",
+            "  - '--initial-cluster-state=new'\n  - --force-new-cluster\n  - \"--initial-cluster=a=u\"\n")) {
+      assertThat(EtcdEnv.joining(flags + "  - --name=a\n", List.of("a=u", "b=v")))
+          .contains(joining);
+    }
+    assertThat(EtcdEnv.joining("command: [etcd, --initial-cluster=a=u]\n", List.of())).isEmpty();
+  }
 }

@@ -1,7 +1,5 @@
 package io.kubegraft.observe.etcd;
 
-import java.util.Map;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,7 +10,9 @@ import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Reported;
 import io.kubegraft.plan.role.HostPort;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,13 +86,15 @@ final class EtcdAnswersTest {
         .containsExactly("https://odd-url.invalid:2379");
   }
 
-@ParameterizedTest @CsvSource({"1 2 2, 1", "2 2 2, ''", "1 0 0, ''", "1 2, ''", "3 2 2, ''"})
-void whoLeadsAloneAgainstAMajorityIsAStray(String leaders, String strays) throws Exception {
-Map<String, JsonNode> said = new TreeMap<>();
-for (String leader : leaders.split(" ")) {
-String id = Integer.toString(said.size() + 1);
-said.put(id, JSON.readTree("{\"header\":{\"member_id\":%s},\"leader\":%s}".formatted(id, leader)));
-}
-assertThat(String.join(" ", EtcdAnswers.strays(said, 3))).isEqualTo(strays);
-}
+  @ParameterizedTest
+  @CsvSource({"1 2 2, 1", "2 2 2, ''", "1 0 0, ''", "1 2, ''", "3 2 2, ''"})
+  void whoLeadsAloneAgainstAMajorityIsAStray(String leaders, String strays) throws Exception {
+    Map<String, JsonNode> said = new TreeMap<>();
+    for (String leader : leaders.split(" ")) {
+      String id = Integer.toString(said.size() + 1);
+      said.put(
+          id, JSON.readTree("{\"header\":{\"member_id\":%s},\"leader\":%s}".formatted(id, leader)));
+    }
+    assertThat(String.join(" ", EtcdAnswers.strays(said, 3))).isEqualTo(strays);
+  }
 }
