@@ -6,6 +6,7 @@ import java.util.Optional;
 /// The data of an etcd member, as its host shows them.
 ///
 /// @param foreign why kubegraft can't work on them: `is started by a script`
+/// @param unmounted the place in /etc/fstab that has them, and is not mounted
 /// @param bumps whether its tool can raise the revision of a snapshot
 /// @param freeBytes on the disk of its data
 /// @param listed the peer URLs of each member on its own list; empty if it does not answer
@@ -17,7 +18,7 @@ public record MemberData(
     String clientUrl,
     String version,
     boolean inPod,
-    Optional<String> foreign,
+    Optional<String> foreign, Optional<String> unmounted,
     boolean hasEtcdutl,
     boolean bumps,
     long freeBytes,

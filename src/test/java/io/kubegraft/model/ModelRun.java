@@ -1,5 +1,6 @@
 package io.kubegraft.model;
 
+import io.kubegraft.plan.step.BackupAction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ClusterState;
@@ -219,7 +220,7 @@ final class ModelRun implements Guard.Vitals {
             assertThat(troubles(all)).as("not healthy when %s begins", step.id()).isEmpty();
           }
           // A restore takes the API and the quorum away; its own laws are among its effects.
-          if (step.part().phase().name().startsWith("RESTORE")) {
+          if (plan.steps().getLast().action() instanceof BackupAction.End) {
             effect.run();
           } else {
             Laws.during(cluster, leaving, effect);

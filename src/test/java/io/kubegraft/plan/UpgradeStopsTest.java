@@ -1,5 +1,6 @@
 package io.kubegraft.plan;
 
+import io.kubegraft.plan.step.TurnAction;
 import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static io.kubegraft.plan.UpgradeWorld.pod;
@@ -39,7 +40,7 @@ class UpgradeStopsTest {
   }
 
   private static List<String> versions(Plan plan, String kind) {
-    return of(plan, kind).stream().map(step -> ((UpgradeAction) step.action()).version()).toList();
+    return of(plan, kind).stream().map(step -> (step.action() instanceof TurnAction turn ? turn.version() : ((UpgradeAction) step.action()).version())).toList();
   }
 
   private static List<String> notes(Plan plan) {

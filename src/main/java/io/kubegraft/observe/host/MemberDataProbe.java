@@ -54,7 +54,7 @@ public final class MemberDataProbe {
         text("client"),
         text("version"),
         fact("pod").isPresent(),
-        fact("foreign"),
+        fact("foreign"), fact("unmounted"),
         fact("etcdutl").isPresent(),
         fact("bumps").isPresent(),
         number("free") * 1024,

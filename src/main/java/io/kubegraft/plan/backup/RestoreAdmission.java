@@ -1,5 +1,6 @@
 package io.kubegraft.plan.backup;
 
+import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.Rotated;
@@ -83,7 +84,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
               Next.kubegraft("status")
                   .then(Next.applyWith("--no-undo").as("goes on without that"))));
     }
-    members.forEach((host, member) -> unfit(host, member).ifPresent(refusals::add));
+    members.forEach((host, member) -> SickMembers.unmounted(host, member).or(() -> unfit(host, member)).ifPresent(refusals::add));
     found
         .present()
         .ifPresent(present -> {

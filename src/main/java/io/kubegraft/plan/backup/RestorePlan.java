@@ -1,5 +1,6 @@
 package io.kubegraft.plan.backup;
 
+import java.util.Comparator;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
 import io.kubegraft.cluster.MemberData;
@@ -48,7 +49,11 @@ public final class RestorePlan {
   private final ClusterSpec spec;
   private final RestoreFindings found;
   private final RestoreRequest wanted;
-  private final Optional<RestoreMark> begun;
+  
+/// A restore of this backup that has stopped something; and the same if it is continued.
+private final Optional<RestoreMark> interrupted;
+
+private final Optional<RestoreMark> begun;
 
   /// By host, those of the restored cluster.
   private final SortedMap<String, MemberData> members = new TreeMap<>();
@@ -64,17 +69,14 @@ public final class RestorePlan {
         found.members().read().values().stream()
             .flatMap(member -> member.restore().stream())
             .toList();
-    Optional<RestoreMark> interrupted =
-        marks.stream()
-            .filter(mark ->
-                mark.stage() != Stage.STAGED
-                    && mark.backup().equals(wanted.backup().manifest().id())
+    boolean stopped = found.hosts().controlPlanes().stream().anyMatch(host -> !found.hosts().of(host).started().containsKey("kubelet"));
+this.interrupted = marks.stream().sorted(Comparator.comparing(RestoreMark::stage).reversed()).filter(mark -> (stopped || mark.stage() != Stage.STAGED) && mark.backup().equals(wanted.backup().manifest().id())
                     && marks.stream().allMatch(other -> other.token().equals(mark.token())))
             .findFirst();
     List<String> known =
         found.members().read().values().stream().flatMap(member -> urls(member.peerUrl())).toList();
     // A member whose host has died meanwhile, and has left the inventory, is done without.
-    this.begun = interrupted.filter(mark -> known.containsAll(peerUrls(mark)));
+    this.begun = interrupted.filter(mark -> mark.stage() != Stage.STAGED && known.containsAll(peerUrls(mark)));
     // Where etcd does not tell, a member is whoever is set up as one.
     List<String> listed =
         interrupted
@@ -163,7 +165,7 @@ public final class RestorePlan {
             .flatMap(member -> urls(member.peerUrl()).map(url -> member.name() + "=" + url))
             .toList(),
         manifest.revision() + bump(),
-        undo().map(RestoreRequest.Undo::file).orElse(""),
+        interrupted.filter(it -> it.stage() != Stage.STAGED || undo().isEmpty()).map(RestoreMark::undo).or(() -> undo().map(RestoreRequest.Undo::file)).orElse(""),
         Stage.STAGED);
   }
 
@@ -271,11 +273,11 @@ public final class RestorePlan {
                   started.isEmpty() ? after : List.of(started.getLast())));
     }
     StoredKeys stored = wanted.backup().stored();
-    // A rotation of that time has ended since, or the restore was refused.
+    // A rotation of that time is of no use if the hosts have other keys by now.
     Set<String> ofRuns =
         Stream.concat(
                 Stream.of("kubegraft", "kubegraft-reboot"),
-                Stream.of(Rotated.values()).map(Rotation::configMap))
+                Stream.of(Rotated.values()).filter(key -> found.planes().read().values().stream().anyMatch(plane -> wanted.fit().differs(key, plane))).map(Rotation::configMap))
             .map("kube-system/"::concat)
             .collect(Collectors.toSet());
     List<String> locks =

@@ -51,7 +51,7 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
   }
 
   /// More encryption keys than then do no harm.
-  private boolean differs(Rotated key, ControlPlaneKeys plane) {
+  public boolean differs(Rotated key, ControlPlaneKeys plane) {
     List<String> then = backup.manifest().keys().getOrDefault(key.id(), List.of());
     List<String> now = plane.digests().getOrDefault(key.id(), List.of());
     return key == Rotated.ENCRYPTION_KEY ? !now.containsAll(then) : !now.equals(then);

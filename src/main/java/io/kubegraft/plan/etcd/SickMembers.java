@@ -1,5 +1,9 @@
 package io.kubegraft.plan.etcd;
 
+import io.kubegraft.problem.Shell;
+import io.kubegraft.problem.Code;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdAlarm;
 import io.kubegraft.cluster.EtcdMember;
@@ -29,7 +33,12 @@ public final class SickMembers {
     this.state = state;
   }
 
-  /// One of them.
+  /// What is written there now would be hidden by the disk's old data at the next boot.
+public static Optional<Refusal> unmounted(String host, MemberData data) {
+return data.unmounted().map(place -> new Refusal(Code.ETCD_UNHEALTHY, host + ": etcd has its data on " + place + ", which is not mounted", Next.on(host, "mount " + Shell.word(place)).as("before etcd is started")));
+}
+
+/// One of them.
   ///
   /// @param what who it is, where, and what is wrong with it
   public record Sick(String what, Next next) {}

@@ -97,7 +97,7 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
   /// A round in which some host was left out never ends, and must not hide the next night's kernel.
   private boolean asksAgain(BootFacts facts, RebootMark mark) {
     return wanted.ifRequired()
-        && facts.required().isPresent()
+        && (wanted.command().isPresent() || facts.required().isPresent())
         && facts.now() - mark.at() > HostCertificate.DAY / 2;
   }
 

@@ -64,7 +64,8 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
   public Plan plan() {
     ClusterState state = found.state();
     MemberData data = found.data();
-    if (data.rebuilt().isEmpty() && broken().isEmpty()) {
+    if (data.unmounted().isPresent()) { return Plan.refused(SickMembers.unmounted(host.name(), data).orElseThrow()); }
+if (data.rebuilt().isEmpty() && broken().isEmpty()) {
       return whole(member().orElseThrow());
     }
     // A voter with another ID is the new one, unless it is broken, too.
@@ -214,8 +215,7 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
             : new Refusal(
                 Code.ETCD_REBUILD,
                 member.name()
-                    + " does not answer, but it "
-                    + found.data().foreign().orElse("has its data, and its log tells of no damage"),
+                    + " does not answer, but it has its data, and its log tells of no damage",
                 new EtcdCommands(found.state())
                     .start(host.name())
                     .then(

@@ -43,7 +43,7 @@ last_start() {
 if etcd_runs && list=$("$etcdctl" --command-timeout=$((3 * ${timeout_factor:?}))s member list -w simple 2>/dev/null); then
   echo "$list" | sed 's/^/member /'
 elif place=$(unmounted); then
-  echo "foreign has its data on $place, which is not mounted"
+  echo "unmounted $place"
 elif [ ! -e "$d/member/snap/db" ] || ! ls "${ETCD_WAL_DIR:-$d/member/wal}"/*.wal >/dev/null 2>&1; then
   echo "damage its data are lost: $d has no database or no log"
 else
