@@ -38,7 +38,8 @@ final class CareLooks {
   long free = 1L << 40;
   long room = 1L << 40;
   boolean bumps = true;
-  boolean unlisted; Optional<String> unmounted = Optional.empty();
+  boolean unlisted;
+  Optional<String> unmounted = Optional.empty();
   long revision = 900;
   StoredKeys now = stored("namespaces/default");
   ControlPlaneKeys plane = new ControlPlaneKeys("v1.35.4", KEYS);
@@ -96,7 +97,8 @@ final class CareLooks {
         host.clientUrl(),
         host.etcd,
         cluster.stacked,
-        Optional.empty(), unmounted,
+        Optional.empty(),
+        unmounted,
         true,
         bumps,
         free,

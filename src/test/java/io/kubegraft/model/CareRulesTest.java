@@ -229,23 +229,34 @@ class CareRulesTest {
     assertThat(hosts(restore(), "restore-stage")).hasSize(3);
   }
 
-  @ParameterizedTest @CsvSource({"STAGED, backups/before-t", "SWAPPED, first"})
-void whenAHostHasDiedInARestoreTheOthersBeginAnew(MemberData.Stage stage, String undo) {
-cluster.members.forEach(member -> member.host.restore = Optional.of(new MemberData.RestoreMark("id", "t0", cluster.peers(), 1, "first", stage)));
-cluster.machine("cp-0").kubeletRuns = false;
-cluster.machines.remove("cp-1");
-cluster.lead(cluster.members.getFirst());
-MemberData.RestoreMark mark = ((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).mark();
-assertThat(mark.peers()).hasSize(2);
-assertThat(mark.undo()).isEqualTo(undo);
-}
+  @ParameterizedTest
+  @CsvSource({"STAGED, backups/before-t", "SWAPPED, first"})
+  void whenAHostHasDiedInARestoreTheOthersBeginAnew(MemberData.Stage stage, String undo) {
+    cluster.members.forEach(member ->
+        member.host.restore =
+            Optional.of(
+                new MemberData.RestoreMark("id", "t0", cluster.peers(), 1, "first", stage)));
+    cluster.machine("cp-0").kubeletRuns = false;
+    cluster.machines.remove("cp-1");
+    cluster.lead(cluster.members.getFirst());
+    MemberData.RestoreMark mark =
+        ((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).mark();
+    assertThat(mark.peers()).hasSize(2);
+    assertThat(mark.undo()).isEqualTo(undo);
+  }
 
-@Test void aRotationOfThatTimeIsForgottenOnlyIfTheHostsAreFurther() {
-then = CareLooks.stored("leases/kube-system/kubegraft", "configmaps/kube-system/" + Rotation.configMap(Rotated.ETCD_CA));
-assertThat(((BackupAction.Settle) Plans.action(restore(), "etcd-settle/cp-0")).locks()).hasSize(1);
-rotate(Rotated.ETCD_CA, "new");
-assertThat(((BackupAction.Settle) Plans.action(restore(), "etcd-settle/cp-0")).locks()).hasSize(2);
-}
+  @Test
+  void aRotationOfThatTimeIsForgottenOnlyIfTheHostsAreFurther() {
+    then =
+        CareLooks.stored(
+            "leases/kube-system/kubegraft",
+            "configmaps/kube-system/" + Rotation.configMap(Rotated.ETCD_CA));
+    assertThat(((BackupAction.Settle) Plans.action(restore(), "etcd-settle/cp-0")).locks())
+        .hasSize(1);
+    rotate(Rotated.ETCD_CA, "new");
+    assertThat(((BackupAction.Settle) Plans.action(restore(), "etcd-settle/cp-0")).locks())
+        .hasSize(2);
+  }
 
   @Test
   void anEtcdThatIsOnlySlowDoesNotCostTheUndo() {
@@ -308,13 +319,14 @@ assertThat(((BackupAction.Settle) Plans.action(restore(), "etcd-settle/cp-0")).l
     assertRefused(rebuild(), "it has its data");
   }
 
-  @Test void nothingIsWrittenWhereADiskIsNotMounted() {
-care.unmounted = Optional.of("/data");
-assertRefused(rebuild(), "/data, which is not mounted");
-assertRefused(restore(), "/data, which is not mounted");
-}
+  @Test
+  void nothingIsWrittenWhereADiskIsNotMounted() {
+    care.unmounted = Optional.of("/data");
+    assertRefused(rebuild(), "/data, which is not mounted");
+    assertRefused(restore(), "/data, which is not mounted");
+  }
 
-@Test
+  @Test
   void noMemberIsBuiltFromOthersThatDifferOrAreDown() {
     second.etcdRuns = second.etcdData = false;
     cluster.machine("cp-2").history = "odd";

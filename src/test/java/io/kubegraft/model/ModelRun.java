@@ -1,6 +1,5 @@
 package io.kubegraft.model;
 
-import io.kubegraft.plan.step.BackupAction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ClusterState;
@@ -8,6 +7,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;

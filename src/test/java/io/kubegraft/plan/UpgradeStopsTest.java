@@ -1,6 +1,5 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.plan.step.TurnAction;
 import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static io.kubegraft.plan.UpgradeWorld.pod;
@@ -13,6 +12,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Code;
@@ -40,7 +40,12 @@ class UpgradeStopsTest {
   }
 
   private static List<String> versions(Plan plan, String kind) {
-    return of(plan, kind).stream().map(step -> (step.action() instanceof TurnAction turn ? turn.version() : ((UpgradeAction) step.action()).version())).toList();
+    return of(plan, kind).stream()
+        .map(step ->
+            (step.action() instanceof TurnAction turn
+                ? turn.version()
+                : ((UpgradeAction) step.action()).version()))
+        .toList();
   }
 
   private static List<String> notes(Plan plan) {

@@ -128,7 +128,8 @@ public final class BackupPlan {
   }
 
   private static List<Note> notes(ClusterState state) {
-    return Optional.ofNullable(state.settings().components().get(Component.Name.API_SERVER)).stream()
+    return Optional.ofNullable(state.settings().components().get(Component.Name.API_SERVER))
+        .stream()
         .flatMap(
             server -> server.flags().getOrDefault("etcd-servers-overrides", List.of()).stream())
         .map(value ->

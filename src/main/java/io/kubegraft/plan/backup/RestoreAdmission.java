@@ -1,12 +1,12 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Sizes;
@@ -84,7 +84,8 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
               Next.kubegraft("status")
                   .then(Next.applyWith("--no-undo").as("goes on without that"))));
     }
-    members.forEach((host, member) -> SickMembers.unmounted(host, member).or(() -> unfit(host, member)).ifPresent(refusals::add));
+    members.forEach((host, member) ->
+        SickMembers.unmounted(host, member).or(() -> unfit(host, member)).ifPresent(refusals::add));
     found
         .present()
         .ifPresent(present -> {

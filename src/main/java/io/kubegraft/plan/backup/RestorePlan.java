@@ -1,6 +1,5 @@
 package io.kubegraft.plan.backup;
 
-import java.util.Comparator;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
 import io.kubegraft.cluster.MemberData;
@@ -24,6 +23,7 @@ import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +49,11 @@ public final class RestorePlan {
   private final ClusterSpec spec;
   private final RestoreFindings found;
   private final RestoreRequest wanted;
-  
-/// A restore of this backup that has stopped something; and the same if it is continued.
-private final Optional<RestoreMark> interrupted;
 
-private final Optional<RestoreMark> begun;
+  /// A restore of this backup that has stopped something; and the same if it is continued.
+  private final Optional<RestoreMark> interrupted;
+
+  private final Optional<RestoreMark> begun;
 
   /// By host, those of the restored cluster.
   private final SortedMap<String, MemberData> members = new TreeMap<>();
@@ -69,14 +69,23 @@ private final Optional<RestoreMark> begun;
         found.members().read().values().stream()
             .flatMap(member -> member.restore().stream())
             .toList();
-    boolean stopped = found.hosts().controlPlanes().stream().anyMatch(host -> !found.hosts().of(host).started().containsKey("kubelet"));
-this.interrupted = marks.stream().sorted(Comparator.comparing(RestoreMark::stage).reversed()).filter(mark -> (stopped || mark.stage() != Stage.STAGED) && mark.backup().equals(wanted.backup().manifest().id())
+    boolean stopped =
+        found.hosts().controlPlanes().stream()
+            .anyMatch(host -> !found.hosts().of(host).started().containsKey("kubelet"));
+    this.interrupted =
+        marks.stream()
+            .sorted(Comparator.comparing(RestoreMark::stage).reversed())
+            .filter(mark ->
+                (stopped || mark.stage() != Stage.STAGED)
+                    && mark.backup().equals(wanted.backup().manifest().id())
                     && marks.stream().allMatch(other -> other.token().equals(mark.token())))
             .findFirst();
     List<String> known =
         found.members().read().values().stream().flatMap(member -> urls(member.peerUrl())).toList();
     // A member whose host has died meanwhile, and has left the inventory, is done without.
-    this.begun = interrupted.filter(mark -> mark.stage() != Stage.STAGED && known.containsAll(peerUrls(mark)));
+    this.begun =
+        interrupted.filter(
+            mark -> mark.stage() != Stage.STAGED && known.containsAll(peerUrls(mark)));
     // Where etcd does not tell, a member is whoever is set up as one.
     List<String> listed =
         interrupted
@@ -165,7 +174,11 @@ this.interrupted = marks.stream().sorted(Comparator.comparing(RestoreMark::stage
             .flatMap(member -> urls(member.peerUrl()).map(url -> member.name() + "=" + url))
             .toList(),
         manifest.revision() + bump(),
-        interrupted.filter(it -> it.stage() != Stage.STAGED || undo().isEmpty()).map(RestoreMark::undo).or(() -> undo().map(RestoreRequest.Undo::file)).orElse(""),
+        interrupted
+            .filter(it -> it.stage() != Stage.STAGED || undo().isEmpty())
+            .map(RestoreMark::undo)
+            .or(() -> undo().map(RestoreRequest.Undo::file))
+            .orElse(""),
         Stage.STAGED);
   }
 
@@ -277,7 +290,11 @@ this.interrupted = marks.stream().sorted(Comparator.comparing(RestoreMark::stage
     Set<String> ofRuns =
         Stream.concat(
                 Stream.of("kubegraft", "kubegraft-reboot"),
-                Stream.of(Rotated.values()).filter(key -> found.planes().read().values().stream().anyMatch(plane -> wanted.fit().differs(key, plane))).map(Rotation::configMap))
+                Stream.of(Rotated.values())
+                    .filter(key ->
+                        found.planes().read().values().stream()
+                            .anyMatch(plane -> wanted.fit().differs(key, plane)))
+                    .map(Rotation::configMap))
             .map("kube-system/"::concat)
             .collect(Collectors.toSet());
     List<String> locks =

@@ -1,19 +1,19 @@
 package io.kubegraft.plan.etcd;
 
-import io.kubegraft.problem.Shell;
-import io.kubegraft.problem.Code;
-import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.EtcdAlarm;
 import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,11 +34,16 @@ public final class SickMembers {
   }
 
   /// What is written there now would be hidden by the disk's old data at the next boot.
-public static Optional<Refusal> unmounted(String host, MemberData data) {
-return data.unmounted().map(place -> new Refusal(Code.ETCD_UNHEALTHY, host + ": etcd has its data on " + place + ", which is not mounted", Next.on(host, "mount " + Shell.word(place)).as("before etcd is started")));
-}
+  public static Optional<Refusal> unmounted(String host, MemberData data) {
+    return data.unmounted()
+        .map(place ->
+            new Refusal(
+                Code.ETCD_UNHEALTHY,
+                host + ": etcd has its data on " + place + ", which is not mounted",
+                Next.on(host, "mount " + Shell.word(place)).as("before etcd is started")));
+  }
 
-/// One of them.
+  /// One of them.
   ///
   /// @param what who it is, where, and what is wrong with it
   public record Sick(String what, Next next) {}

@@ -64,8 +64,10 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
   public Plan plan() {
     ClusterState state = found.state();
     MemberData data = found.data();
-    if (data.unmounted().isPresent()) { return Plan.refused(SickMembers.unmounted(host.name(), data).orElseThrow()); }
-if (data.rebuilt().isEmpty() && broken().isEmpty()) {
+    if (data.unmounted().isPresent()) {
+      return Plan.refused(SickMembers.unmounted(host.name(), data).orElseThrow());
+    }
+    if (data.rebuilt().isEmpty() && broken().isEmpty()) {
       return whole(member().orElseThrow());
     }
     // A voter with another ID is the new one, unless it is broken, too.

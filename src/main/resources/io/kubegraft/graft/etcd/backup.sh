@@ -34,6 +34,9 @@ hash_at() { "$etcdctl" --command-timeout="${seconds}s" endpoint hashkv --rev "$1
 # try REVISION URL: restores it, and compares it with the live member at URL. Prints bytes and lines of its list of keys.
 try() {
   cd "$scratch" || exit
+  # The live member and the API server come first. $$ would be the shell that has started this one.
+  read -r self _ </proc/self/stat
+  { renice -n 19 -p "$self" && ionice -c 2 -n 7 -p "$self"; } >/dev/null 2>&1 || :
   trial=
   trap '[ -z "$trial" ] || kill -KILL "$trial" 2>/dev/null || :; rm -rf data' EXIT
   trap 'rm -rf "$scratch"; exit 143' TERM HUP INT
