@@ -21,26 +21,38 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <fabric8.version>7.8.0</fabric8.version>
+    <!-- 8 needs Jackson 3. -->
+    <fabric8.version>7.9.0</fabric8.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
-    <sshd.version>2.20.0</sshd.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <sshd.version>2.21.0</sshd.version>
   </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.23.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.21.4</version>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
