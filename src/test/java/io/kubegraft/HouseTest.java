@@ -150,6 +150,8 @@ class HouseTest {
           entry("plan.etcd", Set.of("plan.host", "plan.step", "plan.role")),
           entry("plan.grow", OF_PLANNERS),
           entry("plan.remove", OF_PLANNERS),
+          entry("plan.stage", OF_PLANNERS),
+          entry("operation.stage", Set.of()),
           entry("plan.endpoint", OF_PLANNERS),
           entry("plan.certificates", OF_PLANNERS),
           entry("plan.upgrade", OF_PLANNERS),

@@ -108,6 +108,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
         .filter(option ->
             CommandLineText.isOf(option, ClusterOptions.class)
                 || CommandLineText.isOf(option, InventoryOptions.class)
+                || CommandLineText.isOf(option, StageOption.class)
                 || (CommandLineText.isOf(option, SourceOptions.class)
                     && !CommandLineText.isVariables(option)))
         .findFirst()

@@ -18,6 +18,7 @@ final class ClusterOptions {
   @Mixin private InventoryOptions inventory = new InventoryOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private TrialOption trial = new TrialOption();
+  @Mixin private StageOption stage = new StageOption();
 
   @Option(
       names = "--donor",
@@ -47,7 +48,8 @@ final class ClusterOptions {
   private List<String> acceptedDaemonSets = List.of();
 
   Operator operator() {
-    return inventory.operator(ssh);
+    // Advice to run it again must not let a spare machine join.
+    return inventory.operator(ssh).changingBy(stage.isWanted() ? "apply --stage" : "apply");
   }
 
   /// For whoever makes no plan.
@@ -60,11 +62,16 @@ final class ClusterOptions {
     return new PlanningCommand.Request(
         read,
         ssh,
-        new Grow(
-            new Scope(
-                inventory.selected(read),
-                Optional.ofNullable(donor),
-                new Scope.Accepted(
-                    acceptEven, approveServing, Set.copyOf(acceptedDaemonSets), trial.skipped()))));
+        stage.of(
+            new Grow(
+                new Scope(
+                    inventory.selected(read),
+                    Optional.ofNullable(donor),
+                    new Scope.Accepted(
+                        acceptEven,
+                        approveServing,
+                        Set.copyOf(acceptedDaemonSets),
+                        trial.skipped()))),
+            this::operator));
   }
 }

@@ -1,6 +1,8 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.session.Logs;
+import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -15,32 +17,6 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      PlanCommand.class,
-      ApplyCommand.class,
-      RemoveCommand.class,
-      ReplaceCommand.class,
-      RecoverCommand.class,
-      EndpointCommand.class,
-      UpgradeCommand.class,
-      CertsCommand.class,
-      BackupCommand.class,
-      RestoreCommand.class,
-      DefragCommand.class,
-      RebootCommand.class,
-      StatusCommand.class,
-      VerifyCommand.class,
-      DiagramCommand.class,
-      CheckCommand.class,
-      FirstInventoryCommand.class,
-      TrustCommand.class,
-      FetchCommand.class,
-      RunsCommand.class,
-      ServeCommand.class,
-      ExplainCommand.class,
-      CompletionCommand.class,
-      ManPagesCommand.class
-    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:everything was done, or there was nothing to do",
@@ -69,15 +45,65 @@ import picocli.CommandLine.Command;
       "  kubegraft status -i inventory.ini"
     })
 public final class Main implements Runnable {
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          PlanCommand.class,
+          ApplyCommand.class,
+          RemoveCommand.class,
+          ReplaceCommand.class,
+          RecoverCommand.class,
+          EndpointCommand.class,
+          UpgradeCommand.class,
+          CertsCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class,
+          DefragCommand.class,
+          RebootCommand.class,
+          StatusCommand.class,
+          VerifyCommand.class,
+          DiagramCommand.class,
+          CheckCommand.class,
+          FirstInventoryCommand.class,
+          TrustCommand.class,
+          FetchCommand.class,
+          RunsCommand.class,
+          ServeCommand.class,
+          ExplainCommand.class,
+          CompletionCommand.class,
+          ManPagesCommand.class);
+
+  /// They describe all commands.
+  private static final List<Class<?>> OF_ALL =
+      List.of(CompletionCommand.class, ManPagesCommand.class);
+
   private Main() {}
 
   public static void main(String[] args) {
     Logs.quiet();
-    System.exit(Problems.ended(commandLine().execute(args)));
+    System.exit(Problems.ended(commandLine(needed(args)).execute(args)));
+  }
+
+  /// To read the options of all commands takes longer than the JVM's own start.
+  private static List<Class<?>> needed(String[] args) {
+    List<Class<?>> named =
+        COMMANDS.stream()
+            .filter(command ->
+                args.length > 0
+                    && !OF_ALL.contains(command)
+                    && Objects.requireNonNull(command.getAnnotation(Command.class))
+                        .name()
+                        .equals(args[0]))
+            .toList();
+    return named.isEmpty() ? COMMANDS : named;
   }
 
   static CommandLine commandLine() {
+    return commandLine(COMMANDS);
+  }
+
+  private static CommandLine commandLine(List<Class<?>> commands) {
     CommandLine commandLine = new CommandLine(new Main());
+    commands.forEach(commandLine::addSubcommand);
     // `-e @vars.yml` is Ansible's, and no file of arguments.
     commandLine.setExpandAtFiles(false);
     commandLine.setExecutionExceptionHandler(new Problems());

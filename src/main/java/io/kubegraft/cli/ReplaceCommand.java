@@ -66,6 +66,7 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
   @Mixin private GrowingOptions run = new GrowingOptions();
   @Mixin private LeavingOptions leaving = new LeavingOptions();
   @Mixin private TrialOption trial = new TrialOption();
+  @Mixin private StageOption stage = new StageOption();
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
@@ -89,7 +90,9 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
     return new Request(
         inventory,
         ssh,
-        old.equals(newcomer) && !leaver.offline() ? new ReplaceInPlace(replace) : replace);
+        stage.of(
+            old.equals(newcomer) && !leaver.offline() ? new ReplaceInPlace(replace) : replace,
+            this));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.kubegraft.session.DownException;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.Session;
+import io.kubegraft.session.StageSurvey;
 import io.kubegraft.session.StatusReading;
 import io.kubegraft.session.StoreSurvey;
 import io.kubegraft.view.cluster.StatusJson;
@@ -86,7 +87,8 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
         StatusReading.of(session, state, hosts)
             .with(
                 SiblingSurvey.inService(session.fleet(), seen, state, session.forks()),
-                StoreSurvey.of(session, state, deep));
+                StoreSurvey.of(session, state, deep),
+                StageSurvey.of(session, state, seen.stream().map(HostSpec::name).toList()));
     output.print(format ->
         switch (format) {
           case TEXT ->
@@ -97,8 +99,7 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
     return status.isHealthy() ? ExitCode.OK : ExitCode.REFUSED;
   }
 
-  /// Every host of the inventory that has a role, if it is asked for; otherwise none is opened but
-  /// the coordinator.
+  /// Every host of the inventory that has a role, if it is asked for.
   private Map<String, Derived.OnHost> hosts(Session session) {
     if (!deep) {
       return Map.of();

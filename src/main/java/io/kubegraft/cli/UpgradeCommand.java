@@ -94,6 +94,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private TrialOption trial = new TrialOption();
+  @Mixin private StageOption stage = new StageOption();
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private RunOptions run = new RunOptions();
   @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
@@ -119,11 +120,18 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   public Request request() {
     UpgradeRequest wanted = wanted();
     Stops stops = stops();
+    if (stage.isWanted() && (pause || stops.until().isPresent())) {
+      throw new InputException(
+          "--until and --pause are for the real run, not for --stage",
+          Next.kubegraft(CommandLineText.planned(spec, "--until", "--pause")));
+    }
     Inventory inventory = sources.read();
     return new Request(
         inventory,
         ssh,
-        new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty()), stops));
+        stage.of(
+            new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty()), stops),
+            this));
   }
 
   private Stops stops() {

@@ -47,4 +47,9 @@ public record ControlPlaneModel(
     components = Map.copyOf(components);
     patches = Map.copyOf(patches);
   }
+
+  /// Of the shared files, those that are large and no secret.
+  public List<String> programs() {
+    return shared.stream().filter(path -> path.endsWith("/bin/kubectl")).toList();
+  }
 }

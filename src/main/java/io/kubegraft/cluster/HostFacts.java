@@ -229,6 +229,11 @@ public record HostFacts(
       return kubeletCa.isEmpty() && manifests.isEmpty() && !etcdData && files.isEmpty();
     }
 
+    /// Whether `--stage` is all that has happened to the host.
+    public boolean isOnlyStaged() {
+      return files.equals(List.of(Staged.FILES)) && !pods;
+    }
+
     /// Whether the data are those of a member that was being removed from etcd when a run was cut
     /// off.
     public boolean hasRemovedMember() {

@@ -66,11 +66,13 @@ import io.kubegraft.graft.node.NodeProof;
 import io.kubegraft.graft.node.OwnNames;
 import io.kubegraft.graft.node.PackageInstall;
 import io.kubegraft.graft.node.PodTrouble;
+import io.kubegraft.graft.node.ProgramCopy;
 import io.kubegraft.graft.node.RuncUpgrade;
 import io.kubegraft.graft.node.RuntimeStart;
 import io.kubegraft.graft.node.RuntimeUpgrade;
 import io.kubegraft.graft.node.ServiceStart;
 import io.kubegraft.graft.node.ServingCertificate;
+import io.kubegraft.graft.node.StagedHost;
 import io.kubegraft.graft.node.TurnCheck;
 import io.kubegraft.graft.node.TurnCordon;
 import io.kubegraft.graft.node.TurnDrain;
@@ -96,6 +98,7 @@ import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TrustAction;
@@ -115,7 +118,7 @@ public final class WorkFactory {
   private final OfflineWorkFactory offline;
   private final LiveCluster cluster;
   private final CopyRoutes routes;
-  private final DonorFiles donors = new DonorFiles();
+  private final DonorFiles donors;
   private final Probes probes;
   private final Set<String> down;
   private final Function<String, ProxyVariables> proxies;
@@ -127,6 +130,7 @@ public final class WorkFactory {
       Fleet fleet,
       LiveCluster cluster,
       CopyRoutes routes,
+      DonorFiles donors,
       Probes probes,
       Set<String> down,
       Function<String, ProxyVariables> proxies,
@@ -135,6 +139,7 @@ public final class WorkFactory {
     this.proxies = proxies;
     this.probes = probes;
     this.routes = routes;
+    this.donors = donors;
     this.fleet = fleet;
     this.cluster = cluster;
     this.down = Set.copyOf(down);
@@ -152,6 +157,15 @@ public final class WorkFactory {
           new PackageInstall(host, packages, proxies.apply(host.name()));
       case Action.CopyNodeFiles files ->
           new NodeFiles(routes, donors, fleet.host(files.donor()), host, files);
+      case Action.CopyPrograms programs ->
+          new ProgramCopy(routes, fleet.host(programs.donor()), host, programs);
+      case StageAction.Begin begin -> Work.of(_ -> new StagedHost(host).begin(begin));
+      case StageAction.RuntimeFiles(var files) ->
+          NodeFiles.staging(routes, donors, fleet.host(files.donor()), host, files);
+      case StageAction.Images(var images) ->
+          ImageCopy.staging(routes, fleet.host(images.donor()), host, images);
+      case StageAction.Release(var release) -> new ReleaseSending(host, release, false);
+      case StageAction.End end -> Work.of(_ -> new StagedHost(host).end(end));
       case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);
       case Action.LoadImages images ->
           new ImageCopy(routes, fleet.host(images.donor()), host, images);
@@ -286,6 +300,7 @@ public final class WorkFactory {
       case RemovalAction.CleanMember clean -> new MemberCleaning(host, cluster.etcd(), clean);
       case RemovalAction.DeleteNode delete -> new NodeDeletion(cluster.api(), host, delete);
       case RemovalAction.ForgetNode forget -> new DeadNode(cluster.api(), forget);
+      case RemovalAction.Unstage _ -> Work.of(_ -> new StagedHost(host).takeAway());
       case RemovalAction.CleanHost clean -> new HostCleaning(host, clean);
     };
   }

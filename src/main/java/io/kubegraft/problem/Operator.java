@@ -23,6 +23,7 @@ public record Operator(
     Optional<String> limit,
     String change) {
   private static final String APPLY = "apply";
+  private static final String STAGE = " --stage";
 
   private static final Operator UNKNOWN =
       new Operator(Map.of(), Optional.empty(), "", Optional.empty());
@@ -158,8 +159,14 @@ public record Operator(
   }
 
   private String kubegraft(String command, Optional<String> limited) {
+    // Who only stages is never advised to let a host join.
+    boolean stages =
+        change.contains(STAGE)
+            && !command.contains(STAGE)
+            && command.matches("(plan|apply|replace|upgrade)\\b.*");
     return "kubegraft "
         + command
+        + (stages ? STAGE : "")
         + limited.map(pattern -> " --limit " + Shell.quote(pattern)).orElse("")
         + (options.isEmpty() ? "" : " " + options);
   }

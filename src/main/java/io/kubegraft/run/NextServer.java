@@ -12,9 +12,12 @@ import java.util.function.BiFunction;
 /// A client that asks the next server where one doesn't answer, as a kubelet behind its local proxy
 /// and an API server before etcd do. Every request begins with another server, so that it meets
 /// each one that is down.
-final class NextServer {
+final class NextServer implements Probed {
   private final List<Probed> servers = new CopyOnWriteArrayList<>();
-  private final AtomicInteger turn = new AtomicInteger();
+  private final AtomicInteger reads = new AtomicInteger();
+
+  /// Not to the server that was just read from.
+  private final AtomicInteger writes = new AtomicInteger(2);
 
   void add(Probed server) {
     servers.add(server);
@@ -24,10 +27,26 @@ final class NextServer {
     servers.remove(server);
   }
 
+  @Override
+  public Reply read(Duration limit) {
+    return ask(reads, Probed::read, limit);
+  }
+
+  @Override
+  public Reply write(Duration limit) {
+    return ask(writes, Probed::write, limit);
+  }
+
+  @Override
+  public Reply clean(Duration limit) {
+    return ask(writes, Probed::clean, limit);
+  }
+
   /// The first answer.
   ///
   /// @param limit for each server
-  Reply ask(BiFunction<Probed, Duration, Reply> request, Duration limit) {
+  private Reply ask(
+      AtomicInteger turn, BiFunction<Probed, Duration, Reply> request, Duration limit) {
     List<Probed> now = List.copyOf(servers);
     if (now.isEmpty()) {
       return new Reply.Unknown("there is no server to ask");

@@ -18,6 +18,9 @@ final class RequestCounts {
 
   private Optional<Long> excused = Optional.empty();
   private String why = "";
+  private Optional<Long> lastAsked = Optional.empty();
+  private Optional<Long> lastAnswered = Optional.empty();
+  private boolean open;
 
   private static final class Sums {
     private long requests;
@@ -40,19 +43,40 @@ final class RequestCounts {
     }
   }
 
+  /// @return whether a request has come to its end before
+  synchronized boolean asking(long now) {
+    lastAsked = Optional.of(now);
+    return open;
+  }
+
+  synchronized void opened() {
+    open = true;
+  }
+
+  /// Nanoseconds until the last request, whoever made it, is so long ago.
+  synchronized long untilDue(Duration pace, long now) {
+    return lastAsked.map(asked -> asked + pace.toNanos() - now).orElse(0L);
+  }
+
   synchronized void count(long asked, Reply reply, long now) {
     long waited = now - unanswered.orElse(asked);
     all.count(reply, waited);
     recent.count(reply, waited);
     switch (reply) {
-      case Reply.Answered _ -> unanswered = Optional.empty();
+      case Reply.Answered _ -> {
+        unanswered = Optional.empty();
+        lastAnswered = Optional.of(asked);
+      }
       case Reply.Failed(String reason) -> unanswered(asked, reason);
       case Reply.Unknown(String reason) -> unanswered(asked, reason);
     }
   }
 
   private void unanswered(long asked, String reason) {
-    unanswered = Optional.of(unanswered.orElse(asked));
+    // Two may be on their way: a late failure says nothing against a newer answer.
+    if (lastAnswered.filter(newer -> newer - asked > 0).isEmpty()) {
+      unanswered = Optional.of(unanswered.orElse(asked));
+    }
     why = reason;
   }
 

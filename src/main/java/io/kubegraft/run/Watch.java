@@ -2,7 +2,6 @@ package io.kubegraft.run;
 
 import io.kubegraft.cluster.AnsweringServers;
 import io.kubegraft.cluster.Availability;
-import io.kubegraft.observe.Probed;
 import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;
@@ -21,15 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Feels what clients feel while a run changes control planes or etcd.
 ///
-/// * Every API server and every voting etcd member is read from and written to by itself, twice a
-///   second each. Who comes into being joins: an API server when the step that joined it is done, a
+/// * One client of the API and one of etcd read and write in turns, four times a second. Each asks
+///   one server after the other until one answers, each for {@link #TRY} at most ({@link
+///   NextServer}).
+/// * Their requests count for the server that got them. An API server or a voting member is asked
+///   by itself only when it has got none for a while, and twice a second while it restarts or is
+///   silent. Who comes into being joins: an API server when the step that joined it is done, a
 ///   member when the others say that it votes.
-/// * One client of the API and one of etcd, five times a second each, ask one server after the
-///   other until one answers, each for {@link #TRY} at most ({@link NextServer}).
 /// * All is counted honestly: a planned restart is a failure of its endpoint. But while the step
 ///   that restarts it goes on it is no cause for alarm.
 /// * It is red while an endpoint that no step restarts has given no answer for longer than {@link
@@ -42,8 +45,10 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   static final Duration TRY = Duration.ofSeconds(2);
   static final Duration PATIENCE = Duration.ofSeconds(3);
   private static final Duration LOOK = Duration.ofSeconds(1);
-  private static final Duration CLIENT_PACE = Duration.ofMillis(200);
-  private static final Duration SERVER_PACE = Duration.ofMillis(500);
+  private static final Duration PACE = Duration.ofMillis(500);
+
+  /// Within this the client has been at each of three servers.
+  private static final Duration UNASKED = Duration.ofMillis(1700);
 
   /// The first so many moments last a second each, later ones longer.
   private static final int SHORT_MOMENTS = 120;
@@ -64,8 +69,8 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   private final Map<String, ApiEndpoint> servers = new LinkedHashMap<>();
 
   private final Map<String, EtcdEndpoint> members = new LinkedHashMap<>();
-  private final Watched apiClient = new Watched("API client with failover", CLIENT_PACE);
-  private final Watched etcdClient = new Watched("etcd client with failover", CLIENT_PACE);
+  private final Watched apiClient = new Watched("API client with failover", PACE);
+  private final Watched etcdClient = new Watched("etcd client with failover", PACE);
   private final NextServer nextServer = new NextServer();
   private final NextServer nextMember = new NextServer();
   private long term;
@@ -108,22 +113,17 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   }
 
   private void client(Watched watched, NextServer next) {
-    threads.addAll(
-        watched.begin(
-            limit -> next.ask(Probed::read, limit),
-            limit -> next.ask(Probed::write, limit),
-            TRY,
-            () -> ended));
+    threads.addAll(watched.begin(next::read, next::write, TRY, () -> ended));
   }
 
   private synchronized void join(Server server) {
     if (ended || servers.containsKey(server.host())) {
       return;
     }
-    Watched watched = new Watched("API server of " + server.host(), SERVER_PACE);
+    Watched watched = new Watched("API server of " + server.host(), PACE, UNASKED);
     ProbedApi probed = probes.api(server.address(), server.port());
     servers.put(server.host(), new ApiEndpoint(watched, probed));
-    nextServer.add(probed);
+    nextServer.add(watched.counting(probed));
     threads.addAll(watched.begin(probed::read, probed::write, TRY, () -> ended));
   }
 
@@ -131,15 +131,15 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     EtcdEndpoint known = members.get(voter.clientUrl());
     if (known != null && known.watched().hasLeft()) {
       known.watched().comeBack();
-      nextMember.add(known.probed());
+      nextMember.add(known.watched().counting(known.probed()));
     }
     if (ended || known != null) {
       return;
     }
-    Watched watched = new Watched("etcd member " + voter.name(), SERVER_PACE);
+    Watched watched = new Watched("etcd member " + voter.name(), PACE, UNASKED);
     ProbedEtcd probed = probes.etcd(voter.clientUrl());
     members.put(voter.clientUrl(), new EtcdEndpoint(voter.name(), watched, probed));
-    nextMember.add(probed);
+    nextMember.add(watched.counting(probed));
     threads.addAll(watched.begin(probed::read, probed::write, TRY, () -> ended));
   }
 
@@ -148,7 +148,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     ApiEndpoint endpoint = servers.get(host);
     if (endpoint != null) {
       endpoint.watched().leave();
-      nextServer.remove(endpoint.probed());
+      nextServer.remove(endpoint.watched().counting(endpoint.probed()));
     }
   }
 
@@ -156,14 +156,15 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     EtcdEndpoint endpoint = members.get(clientUrl);
     if (endpoint != null) {
       endpoint.watched().leave();
-      nextMember.remove(endpoint.probed());
+      nextMember.remove(endpoint.watched().counting(endpoint.probed()));
     }
   }
 
   private void lookAtEtcdNowAndThen() {
     try {
-      while (!ended) {
-        lookAtEtcd();
+      boolean agreed = false;
+      for (int turn = 0; !ended; turn++) {
+        agreed = lookAtEtcd(agreed, turn);
         Thread.sleep(LOOK);
       }
     } catch (InterruptedException e) {
@@ -171,7 +172,10 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     }
   }
 
-  private void lookAtEtcd() {
+  /// While all have the same list, one member after the other is asked for news.
+  ///
+  /// @return whether every list names just those that are watched
+  private boolean lookAtEtcd(boolean agreed, int turn) {
     Map<String, ProbedEtcd> known = new LinkedHashMap<>();
     synchronized (this) {
       members.forEach((url, member) -> {
@@ -179,6 +183,19 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
           known.put(url, member.probed());
         }
       });
+    }
+    Predicate<List<ProbedEtcd.Voter>> asWatched =
+        list ->
+            list.stream()
+                .map(ProbedEtcd.Voter::clientUrl)
+                .collect(Collectors.toSet())
+                .equals(known.keySet());
+    if (agreed) {
+      ProbedEtcd one = List.copyOf(known.values()).get(turn % known.size());
+      one.leader(TRY).ifPresent(this::seen);
+      if (one.voters(TRY).filter(asWatched).isPresent()) {
+        return true;
+      }
     }
     Map<String, List<ProbedEtcd.Voter>> lists = new LinkedHashMap<>();
     known.forEach((url, member) -> {
@@ -188,6 +205,9 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     Membership.News news = membership.heard(lists, known.keySet());
     news.joined().forEach(this::join);
     news.left().forEach(this::leave);
+    return !known.isEmpty()
+        && lists.size() == known.size()
+        && lists.values().stream().allMatch(asWatched);
   }
 
   /// A leader is chosen once in a term; who still speaks of an older one has not heard yet.
@@ -363,7 +383,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   }
 
   private static void clean(NextServer servers, String what) {
-    if (!servers.ask(Probed::clean, TRY).answered()) {
+    if (!servers.clean(TRY).answered()) {
       LOG.log(
           System.Logger.Level.WARNING,
           what

@@ -3,12 +3,14 @@ package io.kubegraft.run;
 import io.kubegraft.cluster.AnsweringServers;
 import io.kubegraft.cluster.Availability.Change;
 import io.kubegraft.cluster.Availability.Felt;
+import io.kubegraft.observe.Probed;
 import io.kubegraft.observe.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// One thing that is read from and written to all the while, and what came of it.
 ///
@@ -20,6 +22,8 @@ final class Watched {
 
   private final String name;
   private final Duration pace;
+  private final Duration unasked;
+  private volatile BooleanSupplier ended = () -> false;
   private final RequestCounts reads = new RequestCounts();
   private final RequestCounts writes = new RequestCounts();
   private volatile boolean restarting;
@@ -37,6 +41,12 @@ final class Watched {
 
   /// @param pace from one read, or write, to the next
   Watched(String name, Duration pace) {
+    this(name, pace, pace);
+  }
+
+  /// @param unasked the same while it answers and no step restarts it
+  Watched(String name, Duration pace, Duration unasked) {
+    this.unasked = unasked;
     this.name = name;
     this.pace = pace;
   }
@@ -47,52 +57,77 @@ final class Watched {
       Function<Duration, Reply> write,
       Duration limit,
       BooleanSupplier ended) {
+    this.ended = ended;
     return List.of(
-        loop("read", reads, () -> read.apply(limit), ended),
-        loop("write", writes, () -> write.apply(limit), ended));
+        loop("read", reads, () -> read.apply(limit), Duration.ZERO),
+        loop("write", writes, () -> write.apply(limit), pace.dividedBy(2)));
   }
 
-  private Thread loop(
-      String what,
-      RequestCounts tally,
-      java.util.function.Supplier<Reply> request,
-      BooleanSupplier ended) {
+  /// The same server for another who asks it: those requests count here, and save as many of its
+  /// own.
+  Probed counting(Probed server) {
+    return new Counting(this, server);
+  }
+
+  private record Counting(Watched watched, Probed server) implements Probed {
+    @Override
+    public Reply read(Duration limit) {
+      return watched.counted("read", watched.reads, () -> server.read(limit));
+    }
+
+    @Override
+    public Reply write(Duration limit) {
+      return watched.counted("write", watched.writes, () -> server.write(limit));
+    }
+
+    @Override
+    public Reply clean(Duration limit) {
+      return server.clean(limit);
+    }
+  }
+
+  private Thread loop(String what, RequestCounts tally, Supplier<Reply> request, Duration delay) {
     return Thread.ofVirtual()
         .name("kubegraft-watch " + name + " " + what)
         .start(() -> {
           try {
-            long next = System.nanoTime();
-            boolean open = false;
+            Thread.sleep(delay);
             while (!ended.getAsBoolean()) {
-              if (gone) {
-                Thread.sleep(pace);
-                continue;
-              }
-              long asked = System.nanoTime();
-              Reply reply = request.get();
-              if (ended.getAsBoolean()) {
-                return;
-              }
-              if (gone) {
-                continue;
-              }
               long now = System.nanoTime();
-              if (tally.answers()) {
-                logIfUnanswered(what, reply);
+              long early =
+                  gone
+                      ? pace.toNanos()
+                      : tally.untilDue(
+                          restarting || !reads.answers() || !writes.answers() ? pace : unasked,
+                          now);
+              if (early > 0) {
+                Thread.sleep(Duration.ofNanos(Math.min(early, pace.toNanos())));
+              } else {
+                Reply reply = counted(what, tally, request);
+                Thread.sleep(Duration.ofNanos(pause(reply, System.nanoTime() - now)));
               }
-              // What the first connection costs is felt by nobody but us.
-              if (open || !reply.answered()) {
-                tally.count(asked, reply, now);
-              }
-              open = true;
-              // Who is late doesn't make up for it with a burst.
-              next = Math.max(next + pace.toNanos(), now + pause(reply, now - asked));
-              Thread.sleep(Duration.ofNanos(next - System.nanoTime()));
             }
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
         });
+  }
+
+  private Reply counted(String what, RequestCounts tally, Supplier<Reply> request) {
+    long asked = System.nanoTime();
+    boolean open = tally.asking(asked);
+    Reply reply = request.get();
+    if (!ended.getAsBoolean() && !gone) {
+      if (tally.answers()) {
+        logIfUnanswered(what, reply);
+      }
+      // What the first connection costs is felt by nobody but us.
+      if (open || !reply.answered()) {
+        tally.count(asked, reply, System.nanoTime());
+      }
+      tally.opened();
+    }
+    return reply;
   }
 
   /// The proof only counts failures; the run's log says why each silence began.

@@ -221,6 +221,7 @@ public final class Change {
             session.fleet(),
             session.cluster(),
             CopyRoutes.of(plan.steps(), planned.state(), options.copyLimit()),
+            session.donors(),
             probes,
             RequiredServers.down(plan, planned.state()),
             host -> proxy(session, host),

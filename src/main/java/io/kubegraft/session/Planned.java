@@ -19,6 +19,7 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
     Plan plan =
         StepSurvey.admitted(
             operation.plan(session.spec(), found), session.fleet(), session.forks());
+    plan = StageSurvey.noted(plan, session, operation.state(found));
     LiveCluster cluster = session.cluster();
     if (!plan.steps().isEmpty() && !operation.goesOnDuringARotation()) {
       plan =

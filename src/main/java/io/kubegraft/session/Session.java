@@ -2,6 +2,7 @@ package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.diagram.Diagram;
+import io.kubegraft.graft.join.DonorFiles;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
@@ -32,6 +33,7 @@ public final class Session implements AutoCloseable {
   private final LiveCluster cluster;
   private final int forks;
   private final Settling settling;
+  private final DonorFiles donors = new DonorFiles();
 
   private Session(
       ClusterSpec spec, Fleet fleet, LiveCluster cluster, int forks, Settling settling) {
@@ -152,6 +154,10 @@ public final class Session implements AutoCloseable {
 
   private static List<String> names(ClusterSpec spec, Role role) {
     return spec.with(role).stream().map(HostSpec::name).toList();
+  }
+
+  public DonorFiles donors() {
+    return donors;
   }
 
   public Settling settling() {

@@ -66,7 +66,8 @@ public final class StatusReading {
         SharedSurvey.endpointUse(session.cluster(), state)
             .flatMap(use -> SingleEndpoint.trouble(state, use)),
         session.cluster().api().rotations().all(),
-        StoreReport.NONE);
+        StoreReport.NONE,
+        Map.of());
   }
 
   /// By member ID; where the inventory knows none, the address.

@@ -27,7 +27,8 @@ public final class Version {
     if (!name.endsWith("-SNAPSHOT")) {
       return name;
     }
-    // Not by the class's code source: from classes.jsa of a folder that was moved it has none.
+    // Not by the class's code source: from the file of classes of a folder that was moved it has
+    // none.
     URL own = Version.class.getResource("Version.class");
     try {
       return own != null && own.openConnection() instanceof JarURLConnection jar

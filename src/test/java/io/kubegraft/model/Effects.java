@@ -21,6 +21,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TrustAction;
@@ -76,6 +77,8 @@ final class Effects {
       case Action.Prepare _,
           Action.InstallPackages _,
           Action.StartRuntime _,
+          StageAction _,
+          Action.CopyPrograms _,
           Action.LoadImages _,
           Action.Finish _,
           Action.RequestServing _,
@@ -295,7 +298,7 @@ final class Effects {
 
   private List<Runnable> ofRemoval(RemovalAction action) {
     return switch (action) {
-      case RemovalAction.LeaveAddress _ -> List.of(Effects::nothing);
+      case RemovalAction.LeaveAddress _, RemovalAction.Unstage _ -> List.of(Effects::nothing);
       case RemovalAction.Cordon _ -> List.of(() -> host.cordoned = true);
       case RemovalAction.Drain _ -> List.of(this::drain);
       case RemovalAction.StopControlPlane _ -> List.of(this::stop);

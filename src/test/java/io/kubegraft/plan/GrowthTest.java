@@ -63,6 +63,7 @@ class GrowthTest {
             "files/k8s-node2",
             "runtime/k8s-node2",
             "images/k8s-node2",
+            "node-programs/k8s-node2",
             "etcd-certificates/k8s-node2",
             "etcd-files/k8s-node2",
             "etcd-preflight/k8s-node2",

@@ -78,8 +78,9 @@ class PackagedDonorTest {
   void whereOneIsMissingAllAreCopied() {
     Plan plan = plan("kubelet=1.35.4-1.1");
 
-    assertThat(copied(plan)).contains(KUBELET);
-    assertThat(((Action.CopyNodeFiles) action(plan, "files/k8s-node6")).installed()).isEmpty();
+    assertThat(action(plan, "node-programs/k8s-node6").writes())
+        .extracting(PlannedFile::path)
+        .contains(KUBELET);
     assertThat(plan.steps().stream())
         .filteredOn(step -> step.action() instanceof Action.InstallPackages)
         .allSatisfy(step ->

@@ -71,7 +71,7 @@ class PlanDifferenceTest {
     List<String> lines = PlanDifference.between(plan(), now).lines();
 
     assertThat(lines).hasSize(21).endsWith("and 20 more");
-    assertThat(lines.getFirst()).startsWith("new: k8s-node20: 7 steps, from \"check ");
+    assertThat(lines.getFirst()).startsWith("new: k8s-node20: 8 steps, from \"check ");
   }
 
   @Test

@@ -58,6 +58,7 @@ final class PlannerTest {
             "files/k8s-node6",
             "runtime/k8s-node6",
             "images/k8s-node6",
+            "node-programs/k8s-node6",
             "join/k8s-node6",
             "kubelet/k8s-node6",
             "verify/k8s-node6");
@@ -67,7 +68,8 @@ final class PlannerTest {
             "prepare/k8s-node6",
             "files/k8s-node6",
             "runtime/k8s-node6",
-            "images/k8s-node6",
+            "runtime/k8s-node6",
+            "images/k8s-node6,node-programs/k8s-node6",
             "join/k8s-node6",
             "kubelet/k8s-node6");
   }
@@ -148,6 +150,7 @@ final class PlannerTest {
             "prepare/k8s-node6",
             "files/k8s-node6",
             "runtime/k8s-node6",
+            "runtime/k8s-node6,node-programs/k8s-node6",
             "join/k8s-node6",
             "kubelet/k8s-node6");
   }

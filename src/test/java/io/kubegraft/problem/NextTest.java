@@ -202,4 +202,18 @@ class NextTest {
     assertThat(Next.on("a b", "true").as("one\ntwo").inWords(Operator.unknown()))
         .isEqualTo("ssh 'a b' 'true'   # one two");
   }
+
+  @Test
+  void whoOnlyStagesIsNeverAdvisedToLetAHostJoin() {
+    Operator staging = Operator.unknown().changingBy("apply --stage");
+    assertThat(
+            List.of(
+                Next.apply(),
+                Next.plan(),
+                Next.applyWith("--yes"),
+                Next.without("n6"),
+                Next.only("n6", "--yes")))
+        .allSatisfy(next -> assertThat(next.inWords(staging)).containsOnlyOnce(" --stage"));
+    assertThat(Next.kubegraft("status").inWords(staging)).isEqualTo("kubegraft status");
+  }
 }

@@ -9,7 +9,9 @@ import io.kubegraft.cluster.Availability;
 import io.kubegraft.cluster.Availability.Change;
 import io.kubegraft.cluster.Availability.Felt;
 import io.kubegraft.observe.LoopbackServers;
+import io.kubegraft.observe.Probed;
 import io.kubegraft.observe.ProbedEtcd;
+import io.kubegraft.observe.ServerProbes;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -81,6 +83,20 @@ class WatchTest {
     assertThat(felt.leaderChanges()).isZero();
     assertThat(servers().configMap).isTrue();
     assertThat(servers().key).isTrue();
+  }
+
+  @Test
+  void aClientsRequestCountsForTheServerThatGotIt() {
+    Watched watched = new Watched("a server", Duration.ofHours(1));
+    try (ServerProbes probes = servers().probes()) {
+      Probed counted = watched.counting(probes.api("127.0.0.1", apis.getFirst().port()));
+      counted.read(Duration.ofSeconds(20));
+      counted.read(Duration.ofSeconds(20));
+      apis.getFirst().down();
+      counted.read(Watch.TRY);
+    }
+
+    assertThat(watched.felt(0).reads()).extracting("requests", "failures").containsExactly(2L, 1L);
   }
 
   @Test

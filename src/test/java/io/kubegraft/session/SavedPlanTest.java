@@ -93,7 +93,7 @@ class SavedPlanTest {
             refused ->
                 assertThat(refused.problem().inWords(Operator.unknown()))
                     .contains(
-                        "new: k8s-node21: 7 steps",
+                        "new: k8s-node21: 8 steps",
                         "Nothing was changed",
                         "Next: kubegraft plan --inventory hosts.ini --out plan.json"));
   }
@@ -104,7 +104,7 @@ class SavedPlanTest {
 
     assertThatThrownBy(() -> saved(ONE).same(planned(ONE, done)))
         .isInstanceOf(RefusedException.class)
-        .hasMessageContaining("no longer needed: k8s-node20: 7 steps");
+        .hasMessageContaining("no longer needed: k8s-node20: 8 steps");
   }
 
   @Test

@@ -55,7 +55,8 @@ class VersionTest {
     out.write(bytes);
   }
 
-  /// Gives a class no location, as the JVM does with classes.jsa of a folder that was moved.
+  /// Gives a class no location, as the JVM does with the file of classes of a folder that was
+  /// moved.
   private static final class Moved extends URLClassLoader {
     Moved(Path jar) throws IOException {
       super(new URL[] {jar.toUri().toURL()}, VersionTest.class.getClassLoader());

@@ -85,7 +85,15 @@ class AddWorkerIT {
         });
     assertThat(kinds)
         .containsExactly(
-            "prepare", "files", "runtime", "images", "join", "kubelet", "finish", "verify");
+            "prepare",
+            "files",
+            "runtime",
+            "images",
+            "node-programs",
+            "join",
+            "kubelet",
+            "finish",
+            "verify");
     assertThat(text.out().lines().filter(line -> line.matches(" {4}\\d+\\. .*")).count())
         .isEqualTo(kinds.size());
     assertThat(Kubegraft.json(shuffled.out())).isEqualTo(plan);

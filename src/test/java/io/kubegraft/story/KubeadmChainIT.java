@@ -99,9 +99,16 @@ class KubeadmChainIT {
   @Order(5)
   void aControlPlaneJoinsAndIsReplaced(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
+    kubegraft
+        .run(
+            "apply", "--stage", "--yes", "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"))
+        .mustBeOk();
     kubegraft.apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
 
     String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
+    kubegraft.run("replace", "k8s-node2", "k8s-node3", "--stage", "--yes", "-i", all).mustBeOk();
+    assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node2", "k8s-node4");
+    lab.must("k8s-node3", "kubelet --version && test ! -e /etc/kubernetes/pki/ca.key");
     kubegraft.watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all).ended().mustBeOk();
 
     assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node3", "k8s-node4");

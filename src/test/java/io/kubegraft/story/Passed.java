@@ -40,7 +40,7 @@ record Passed(Path checkout) {
             "examples",
             "pom.xml",
             "kubegraft",
-            "dist/start")
+            "dist")
         .map(checkout::resolve)
         .filter(Files::exists)
         .forEach(root -> add(root, story, all));

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster's life at a site (`lab/lab up --site`): it grows, is upgraded, has its first control
-/// plane replaced, and shrinks. Every new node must be as good as the first ones. With
-/// `-Dkubegraft.conformance=true`, Kubernetes' own tests judge before and after the growth.
-@Story(minutes = 35, covers = "HostDns|PodProxies|Registries|/site.sh")
+/// plane replaced, and shrinks. Every new node must be as good as the first ones. Kubernetes' own
+/// tests judge before and after the growth.
+@Story(minutes = 50, covers = "HostDns|PodProxies|Registries|/site.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";
@@ -205,11 +205,9 @@ class SiteIT {
   }
 
   private static void conformance() {
-    if (Boolean.getBoolean("kubegraft.conformance")) {
-      LocalProgram.start(List.of("lab/conformance"), Map.of())
-          .await(Duration.ofMinutes(40))
-          .mustBeOk();
-    }
+    LocalProgram.start(List.of("lab/conformance"), Map.of())
+        .await(Duration.ofMinutes(40))
+        .mustBeOk();
   }
 
   private static void run(Lab lab, String... words) {

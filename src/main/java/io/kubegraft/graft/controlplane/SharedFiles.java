@@ -4,6 +4,7 @@ import io.kubegraft.graft.copy.Copy;
 import io.kubegraft.graft.copy.Owners;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.call.Digests;
 import io.kubegraft.plan.step.ControlPlaneAction.CopyShared;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -11,11 +12,8 @@ import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +142,7 @@ public final class SharedFiles implements Work {
       Found model = found(wanted, KubeadmFile.PATH);
       wanted.put(
           KubeadmFile.PATH,
-          new Found(sha256(kubeadmFile()), model.owner(), model.group(), model.mode()));
+          new Found(Digests.sha256(kubeadmFile()), model.owner(), model.group(), model.mode()));
     }
     return wanted;
   }
@@ -245,14 +243,6 @@ public final class SharedFiles implements Work {
       throw new IllegalStateException("nobody looked at " + path);
     }
     return found;
-  }
-
-  private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   /// @param digest SHA-256, hex

@@ -2,9 +2,11 @@ package io.kubegraft.graft.copy;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.plan.node.CopyWays;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Action.CopyNodeFiles;
 import io.kubegraft.plan.step.Action.Prepare;
 import io.kubegraft.plan.step.EtcdAction.CopyEtcd;
+import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction.CopyRelease;
 import io.kubegraft.remote.Host;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /// How archives get from host to host in one run: straight where the one reaches the other, else
@@ -45,6 +48,11 @@ public final class CopyRoutes {
   private final Duration toConnect;
   private final Map<String, String> detours = new ConcurrentHashMap<>();
   private final Sources sources;
+
+  /// By receiver. Its programs and images take turns: together they would get twice the donor's
+  /// limit, and need a second port.
+  private final Map<String, Semaphore> lines = new ConcurrentHashMap<>();
+
   private final Semaphore here = new Semaphore(THROUGH_HERE, true);
 
   /// @param addresses by which other hosts reach a host, by its name; without one all that is for
@@ -70,7 +78,7 @@ public final class CopyRoutes {
     Map<String, String> closed = new HashMap<>();
     Set<String> opened = new HashSet<>();
     for (Step step : steps) {
-      switch (step.action()) {
+      switch (step.action() instanceof StageAction.RuntimeFiles(var copy) ? copy : step.action()) {
         case Prepare prepare when CopyWays.opens(prepare) -> opened.add(step.host());
         case CopyNodeFiles files -> {
           String address = files.to().addresses().getFirst();
@@ -79,6 +87,7 @@ public final class CopyRoutes {
             closed.put(way(files.donor(), step.host()), "no answer from " + address);
           }
         }
+        case Action.CopyPrograms programs -> addresses.putIfAbsent(step.host(), programs.address());
         case CopyEtcd files -> addresses.put(step.host(), files.to().addresses().getFirst());
         case CopyRelease files when !files.address().isEmpty() ->
             addresses.put(step.host(), files.address());
@@ -132,6 +141,15 @@ public final class CopyRoutes {
     if (!mayGoStraight(donor, to)) {
       return Optional.empty();
     }
+    Semaphore line = lines.computeIfAbsent(to.name(), _ -> new Semaphore(1, true));
+    line.acquire();
+    AtomicBoolean held = new AtomicBoolean(true);
+    Runnable free =
+        () -> {
+          if (held.getAndSet(false)) {
+            line.release();
+          }
+        };
     try (Sources.Place source = sources.borrow(goods, donor, fromDonor)) {
       Optional<Duration> took =
           straight(
@@ -143,9 +161,15 @@ public final class CopyRoutes {
               bytes -> {
                 source.passed(bytes);
                 passed.accept(bytes);
+              },
+              () -> {
+                source.giveBack();
+                free.run();
               });
       source.served(took.isPresent());
       return took;
+    } finally {
+      free.run();
     }
   }
 
@@ -175,7 +199,7 @@ public final class CopyRoutes {
 
   /// The same for what one host alone gets. It waits for no other copy.
   public Duration copy(Host from, String sending, Host to, String receiving, LongConsumer passed) {
-    return straight(from, limit.inScript(), sending, to, receiving, passed)
+    return straight(from, limit.inScript(), sending, to, receiving, passed, () -> {})
         .orElseGet(() -> throughHere(from, sending, to, receiving, passed));
   }
 
@@ -191,14 +215,20 @@ public final class CopyRoutes {
   }
 
   private Optional<Duration> straight(
-      Host from, String rate, String sending, Host to, String receiving, LongConsumer passed) {
+      Host from,
+      String rate,
+      String sending,
+      Host to,
+      String receiving,
+      LongConsumer passed,
+      Runnable arrived) {
     String address = addresses.get(to.name());
     if (address == null || !mayGoStraight(from, to)) {
       return Optional.empty();
     }
     long begin = Clock.SYSTEM.nanos();
     try {
-      DirectCopy.between(from, rate, sending, to, address, receiving, toConnect, passed);
+      DirectCopy.between(from, rate, sending, to, address, receiving, toConnect, passed, arrived);
       return Optional.of(Clock.SYSTEM.since(begin));
     } catch (DirectCopy.NoWay e) {
       // Whatever it was, another way either works or tells.

@@ -51,6 +51,7 @@ final class DirectCopy {
   /// @param sending prints an archive: zeros may follow it
   /// @param address of the receiving host, as the sending one reaches it
   /// @param receiving reads to the end of its input
+  /// @param arrived told when line and port are free again; the receiver may still be at work
   static void between(
       Host from,
       String limit,
@@ -59,16 +60,26 @@ final class DirectCopy {
       String address,
       String receiving,
       Duration toConnect,
-      LongConsumer passed)
+      LongConsumer passed,
+      Runnable arrived)
       throws NoWay {
     int other = ThreadLocalRandom.current().nextInt(FIRST_NODE_PORT, LAST_NODE_PORT);
     String others = other + " " + (other + 1);
     try {
       between(
-          from, limit, sending, to, address, KUBELET + " " + others, receiving, toConnect, passed);
+          from,
+          limit,
+          sending,
+          to,
+          address,
+          KUBELET + " " + others,
+          receiving,
+          toConnect,
+          passed,
+          arrived);
     } catch (NoPort e) {
       // Another copy to the same host was quicker.
-      between(from, limit, sending, to, address, others, receiving, toConnect, passed);
+      between(from, limit, sending, to, address, others, receiving, toConnect, passed, arrived);
     }
   }
 
@@ -81,12 +92,13 @@ final class DirectCopy {
       String ports,
       String receiving,
       Duration toConnect,
-      LongConsumer passed)
+      LongConsumer passed,
+      Runnable arrived)
       throws NoWay {
     OneTimeKeys senders = OneTimeKeys.make();
     OneTimeKeys receivers = OneTimeKeys.make();
     String listens = address.contains(":") ? "[" + address + "]" : address;
-    DirectFlow flow = new DirectFlow(passed);
+    DirectFlow flow = new DirectFlow(passed, arrived);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<Output> receiver =
           threads.submit(() ->

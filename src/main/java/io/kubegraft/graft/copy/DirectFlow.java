@@ -19,6 +19,7 @@ final class DirectFlow implements Standstill.Flow {
   private static final int UNKNOWN = -1;
 
   private final LongConsumer passed;
+  private final Runnable arrived;
   private int port = UNKNOWN;
   private long at;
   private long sent = -1;
@@ -26,7 +27,8 @@ final class DirectFlow implements Standstill.Flow {
   private long firstReport;
 
   /// @param passed told how many bytes went over so far
-  DirectFlow(LongConsumer passed) {
+  DirectFlow(LongConsumer passed, Runnable arrived) {
+    this.arrived = arrived;
     this.passed = passed;
   }
 
@@ -73,6 +75,8 @@ final class DirectFlow implements Standstill.Flow {
     }
     if (words[0].equals("at") || words[0].equals("sent")) {
       passed.accept(number);
+    } else if (words[0].equals("got")) {
+      arrived.run();
     }
   }
 

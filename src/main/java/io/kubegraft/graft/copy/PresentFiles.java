@@ -3,10 +3,13 @@ package io.kubegraft.graft.copy;
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.cluster.NodeModel.ModelFile.Kind;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.observe.call.Calls;
+import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 
 /// What of a donor's files lies on a host already: what each path is, its size, mode and owner.
 public final class PresentFiles {
@@ -28,13 +32,24 @@ public final class PresentFiles {
   }
 
   public static PresentFiles on(Host host, Collection<String> paths) {
+    return on(host, paths, "");
+  }
+
+  /// A link counts as what it leads to.
+  public static PresentFiles behindLinks(Host host, Collection<String> paths) {
+    return on(host, paths, " -L");
+  }
+
+  private static PresentFiles on(Host host, Collection<String> paths, String option) {
     // Two lines for each that is there; the second is where a link points, else empty.
     String output =
         host.must(
             "# read files and owners\nfor f in "
                 + Shell.words(List.copyOf(paths))
                 + "; do if [ -e \"$f\" ] || [ -L \"$f\" ]; then"
-                + " stat -c '%s|%a|%U|%G|%F|%n' \"$f\";"
+                + " stat"
+                + option
+                + " -c '%s|%a|%U|%G|%F|%n' \"$f\" || continue;"
                 + " if [ -L \"$f\" ]; then readlink \"$f\"; else echo; fi; fi; done",
             LIMIT);
     Map<String, Present> present = new HashMap<>();
@@ -68,7 +83,11 @@ public final class PresentFiles {
       return Map.of();
     }
     Map<String, String> digests = new HashMap<>();
-    host.must("sha256sum " + Shell.words(List.copyOf(paths)), LIMIT)
+    host.must(
+            Script.of("read the checksums of files", "graft/copy/digests.sh")
+                .arguments(List.copyOf(paths))
+                .then("digests \"$@\""),
+            LIMIT)
         .lines()
         .forEach(line -> digests.put(line.substring(66), line.substring(0, 64)));
     return digests;
@@ -82,13 +101,32 @@ public final class PresentFiles {
             .filter(file -> size(file.path()) == file.size() && isLike(file))
             .map(ModelFile::path)
             .toList();
-    Map<String, String> theirs = digests(donor, alike);
-    Map<String, String> ours = digests(here, alike);
+    Map<String, String> theirs;
+    Map<String, String> ours;
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var reading = threads.submit(() -> digests(donor, alike));
+      ours = digests(here, alike);
+      theirs = Calls.get(reading);
+    }
     return programs.stream()
         .filter(file ->
             !alike.contains(file.path())
                 || !Objects.equals(theirs.get(file.path()), ours.get(file.path())))
         .toList();
+  }
+
+  /// As another host shall have it.
+  public Optional<ModelFile> asModel(String path) {
+    return Optional.ofNullable(byPath.get(path))
+        .map(it ->
+            new ModelFile(
+                path,
+                it.kind(),
+                it.mode(),
+                ModelProbe.account(it.owner(), it.mode()),
+                ModelProbe.account(it.group(), it.mode()),
+                it.size(),
+                Optional.empty()));
   }
 
   public boolean has(String path) {

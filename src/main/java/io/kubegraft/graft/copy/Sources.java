@@ -24,6 +24,12 @@ final class Sources {
   private final Map<String, List<Source>> byGoods = new HashMap<>();
   private final Set<Place> taken = new HashSet<>();
 
+  /// By name. Whatever a donor sends shares its limit.
+  private final Map<String, Source> donors = new HashMap<>();
+
+  /// The goods of each who waits.
+  private final List<String> waiting = new ArrayList<>();
+
   Sources(CopyLimit limit) {
     this.limit = limit;
   }
@@ -86,6 +92,11 @@ final class Sources {
 
     @Override
     public void close() {
+      giveBack();
+    }
+
+    /// Also before the copy has ended: the receiver unpacks without its source.
+    void giveBack() {
       synchronized (Sources.this) {
         if (taken.remove(this)) {
           source.serving--;
@@ -101,12 +112,17 @@ final class Sources {
   synchronized Place borrow(String goods, Host donor, boolean fromDonor)
       throws InterruptedException {
     List<Source> all =
-        byGoods.computeIfAbsent(goods, _ -> new ArrayList<>(List.of(new Source(donor, true))));
+        byGoods.computeIfAbsent(
+            goods,
+            _ ->
+                new ArrayList<>(
+                    List.of(donors.computeIfAbsent(donor.name(), _ -> new Source(donor, true)))));
     while (true) {
       closeSlowPlaces();
       var free =
           all.stream()
               .filter(source -> source.donor || !fromDonor)
+              .filter(source -> all.size() == 1 || !isOnlySourceOfAnother(source))
               .filter(source -> source.serving < (source.donor ? 1 : SERVED))
               .filter(source -> source.donor || source.failures < 2)
               .min(
@@ -114,8 +130,19 @@ final class Sources {
       if (free.isPresent()) {
         return new Place(free.get());
       }
-      wait(LOOK_MILLIS);
+      waiting.add(goods);
+      try {
+        wait(LOOK_MILLIS);
+      } finally {
+        waiting.remove(goods);
+      }
     }
+  }
+
+  /// That one goes first.
+  private boolean isOnlySourceOfAnother(Source source) {
+    return source.donor
+        && waiting.stream().anyMatch(goods -> List.of(source).equals(byGoods.get(goods)));
   }
 
   /// Others need not wait for a copy that hardly goes on. It keeps what it has.

@@ -5,6 +5,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action.LoadImages;
 import io.kubegraft.plan.step.Sizes;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -39,6 +40,8 @@ public final class ImageCopy implements Work {
   private final ImageStore from;
   private final ImageStore to;
 
+  private boolean staging;
+
   /// What the check found.
   private Map<String, StoredImage> lent = Map.of();
 
@@ -52,6 +55,13 @@ public final class ImageCopy implements Work {
 
   public ImageCopy(CopyRoutes routes, Host donor, Host newcomer, LoadImages action) {
     this(routes, donor, newcomer, action, NEEDED, USEFUL);
+  }
+
+  /// The host has no password of a registry yet, so an image that it can't get fails nothing.
+  public static Work staging(CopyRoutes routes, Host donor, Host newcomer, LoadImages action) {
+    ImageCopy copy = new ImageCopy(routes, donor, newcomer, action);
+    copy.staging = true;
+    return copy;
   }
 
   /// For tests, which don't wait for minutes.
@@ -156,7 +166,7 @@ public final class ImageCopy implements Work {
 
   private void requireNeeded(Map<String, String> troubles, Map<String, String> lacking) {
     List<String> without = action.needed().stream().filter(lacking::containsKey).toList();
-    if (!without.isEmpty()) {
+    if (!without.isEmpty() && !staging) {
       throw new StepException(
           Code.IMAGES,
           newcomer.name()
@@ -185,10 +195,18 @@ public final class ImageCopy implements Work {
     troubles.forEach((image, why) ->
         words.add(
             lacking.containsKey(image)
-                ? image + " will be pulled by the kubelet: " + reasons(image, troubles, lacking)
+                ? image
+                    + (staging ? " is missing: " : " will be pulled by the kubelet: ")
+                    + reasons(image, troubles, lacking)
                 : "%s was pulled, because copying from %s failed: %s"
                     .formatted(image, from.host().name(), why)));
-    return String.join("; ", words);
+    return String.join("; ", words)
+        + (staging && !lacking.isEmpty()
+            ? "."
+                + Step.NOTE
+                + "not staged, and left to the real run: "
+                + String.join(", ", lacking.keySet())
+            : "");
   }
 
   /// What the node can't start without is there; what else is not was said.
@@ -200,7 +218,7 @@ public final class ImageCopy implements Work {
             .filter(image ->
                 Optional.ofNullable(there.get(image)).filter(StoredImage::usable).isEmpty())
             .toList();
-    if (!without.isEmpty()) {
+    if (!without.isEmpty() && !staging) {
       throw new StepException(
           Code.IMAGES,
           newcomer.name() + ": images are still missing: " + String.join(", ", without),

@@ -6,8 +6,8 @@ import java.util.function.ToLongFunction;
 
 /// Which images go together in one archive.
 final class ImageGroups {
-  /// What one bad archive may cost; small images are quicker together.
-  static final long MOST = 64L << 20;
+  /// What one bad archive may cost. In one archive, a layer that images share is sent once.
+  static final long MOST = 256L << 20;
 
   private ImageGroups() {}
 

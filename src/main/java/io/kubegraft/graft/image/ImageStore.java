@@ -16,6 +16,10 @@ record ImageStore(Host host, String platform) {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String CTR = "ctr -n k8s.io images ";
 
+  /// ctr reads nothing while it unpacks. Two of these hold the zeros that follow an archive, so the
+  /// connection ends, and the next copy can begin.
+  private static final String BUFFER = "dd bs=524288 iflag=fullblock 2>/dev/null | ";
+
   /// Label of the images that kubegraft has pinned.
   private static final String PINNED = "io.kubegraft.pinned";
 
@@ -71,13 +75,29 @@ record ImageStore(Host host, String platform) {
     return Script.of("export images").text() + CTR + "export " + flags("export") + "- ";
   }
 
+  /// What comes before {@link #exporting}, and takes its place where it can: with less work, and
+  /// without the blobs that the other host has.
+  static String exportingFor(ImageStore other, List<String> images) {
+    String present =
+        other
+            .host()
+            .run(Script.of("list the blobs of images").then("ctr -n k8s.io content ls -q"), LIMIT)
+            .stdout();
+    return Script.of("export images", "graft/image/export.sh")
+        .with("present", present)
+        .arguments(images)
+        .then("export_blobs \"$@\"")
+        .text();
+  }
+
   /// A script that takes an archive in, and reads to the end of its input.
   ///
   /// `--platform`: containerd 1 would also look for what of an image is for like processors (386
   /// beside amd64), which no archive of one platform has.
   String importing() {
     return Script.of("import images").text()
-        + SteadyWrites.during(CTR + "import " + flags("import") + "- && cat >/dev/null");
+        + SteadyWrites.during(
+            BUFFER + BUFFER + "{ " + CTR + "import " + flags("import") + "- && cat >/dev/null; }");
   }
 
   private String flags(String command) {

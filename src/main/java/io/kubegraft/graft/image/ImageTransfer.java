@@ -12,7 +12,8 @@ import java.util.function.LongConsumer;
 
 /// Copies images from one host's containerd to another's, a few in an archive. An archive counts
 /// only for the images that are there afterwards, whole and with the donor's digest: one that is
-/// cut off may end well at both ends. What is missing then is tried once more, one by one.
+/// cut off may end well at both ends. What is missing then is tried once more, one by one and
+/// whole.
 final class ImageTransfer {
   private final CopyRoutes routes;
   private final String goods;
@@ -43,9 +44,9 @@ final class ImageTransfer {
   Map<String, String> copy(Map<String, StoredImage> wanted) {
     List<String> names = List.copyOf(wanted.keySet());
     for (List<String> group : ImageGroups.of(names, image -> as(wanted, image).bytes())) {
-      send(group);
+      send(group, true);
       for (String image : absent(group, wanted)) {
-        Optional<String> why = send(List.of(image));
+        Optional<String> why = send(List.of(image), false);
         if (!absent(List.of(image), wanted).isEmpty()) {
           troubles.put(image, why.orElse("it arrived incomplete, twice"));
         }
@@ -75,7 +76,7 @@ final class ImageTransfer {
   }
 
   /// @return why it went wrong, as far as either end noticed
-  private Optional<String> send(List<String> images) {
+  private Optional<String> send(List<String> images, boolean first) {
     if (over.isPresent()) {
       return over;
     }
@@ -85,7 +86,9 @@ final class ImageTransfer {
       routes.copy(
           goods,
           from.host(),
-          both.exporting() + Shell.words(images),
+          (first ? ImageStore.exportingFor(to, images) : "")
+              + both.exporting()
+              + Shell.words(images),
           to.host(),
           both.importing(),
           bytes -> {

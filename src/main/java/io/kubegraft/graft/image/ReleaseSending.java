@@ -38,8 +38,14 @@ public final class ReleaseSending implements Work {
   private final SendRelease action;
   private final StagedPrograms programs;
   private final ImageStore images;
+  private final boolean pins;
 
   public ReleaseSending(Host host, SendRelease action) {
+    this(host, action, true);
+  }
+
+  public ReleaseSending(Host host, SendRelease action, boolean pins) {
+    this.pins = pins;
     this.host = host;
     this.action = action;
     this.programs = new StagedPrograms(host, action.version(), action.files());
@@ -52,8 +58,11 @@ public final class ReleaseSending implements Work {
   }
 
   private List<String> unpinned() {
-    return images.unpinned(
-        ImageStore.toPin(action.files().stream().flatMap(file -> file.image().stream()).toList()));
+    return !pins
+        ? List.of()
+        : images.unpinned(
+            ImageStore.toPin(
+                action.files().stream().flatMap(file -> file.image().stream()).toList()));
   }
 
   private List<ReleasedFile> missingImages() {

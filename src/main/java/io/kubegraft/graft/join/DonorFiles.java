@@ -3,7 +3,7 @@ package io.kubegraft.graft.join;
 import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.remote.Host;
-import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class DonorFiles {
   private static final Duration FRESH = Duration.ofMinutes(1);
 
+  /// A plan that somebody has read before it was confirmed is older.
+  private static final Duration JUST_PLANNED = Duration.ofSeconds(10);
+
   private final Map<Question, Look> looks = new ConcurrentHashMap<>();
+
+  /// What a survey has just found.
+  public void seen(NodeModel model) {
+    looks.put(new Question(model.host(), List.of()), new Look(model.withExtras(List.of())));
+  }
 
   public NodeModel of(Host donor) {
     return of(donor, List.of());
@@ -33,12 +41,23 @@ public final class DonorFiles {
   /// One at a time: whoever comes meanwhile waits for the same answer.
   private static final class Look {
     private Optional<NodeModel> found = Optional.empty();
-    private long when;
+    private Deadline fresh = Deadline.exactly(JUST_PLANNED);
+    private boolean used;
+
+    Look() {}
+
+    Look(NodeModel model) {
+      found = Optional.of(model);
+    }
 
     synchronized NodeModel at(Host donor, List<String> extras) {
-      if (found.isEmpty() || Clock.SYSTEM.nanos() - when > FRESH.toNanos()) {
+      if (found.isEmpty() || fresh.passed()) {
         found = Optional.of(ModelProbe.read(donor, donor.name(), extras).withExtras(extras));
-        when = Clock.SYSTEM.nanos();
+        used = false;
+      }
+      if (!used) {
+        fresh = Deadline.exactly(FRESH);
+        used = true;
       }
       return found.orElseThrow();
     }

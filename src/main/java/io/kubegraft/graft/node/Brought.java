@@ -131,4 +131,22 @@ final class Brought {
         LIMIT);
     reload(TrustedCas::rebuild);
   }
+
+  /// The same for a host that was only staged, on which nothing is Kubespray's. The record begins
+  /// anew.
+  void giveBack() {
+    host.must(
+        script("remove the site's files") + "open_record\nrestore_files\nrestore_hosts\n", LIMIT);
+    reload(TrustedCas::rebuild);
+    host.must(script("forget the site's files") + "rm -r \"$record\"\n", LIMIT);
+  }
+
+  /// The lines of /etc/hosts that it was given.
+  List<String> hostsLines() {
+    return host.run(
+            script("read which lines were added") + "sed -n 's/^+//p' \"$record/hosts\"\n", LIMIT)
+        .stdout()
+        .lines()
+        .toList();
+  }
 }

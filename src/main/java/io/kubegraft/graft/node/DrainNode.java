@@ -102,6 +102,7 @@ public final class DrainNode implements Work {
     }
     try {
       Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
+          .eager()
           .until(this::missing, Code.DRAIN, next());
     } catch (StepException e) {
       Next looks = Next.all(held.values().stream().map(RefusedEviction::look));

@@ -62,6 +62,7 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
   /// Until each has as many ready pods as before, or as are wanted by now.
   private void await(Work.Progress progress) {
     new Waiting(limit, PAUSE, progress)
+        .eager()
         .until(
             this::missing,
             Code.UPGRADE_WORKLOADS,

@@ -155,6 +155,7 @@ public final class FinishHost implements Work {
             Next.kubectl("-n kube-system get pods -o wide -l k8s-app=kube-dns").thenApply());
     try {
       new Waiting(DNS_LIMIT, Duration.ofSeconds(1), progress)
+          .eager()
           .until(() -> orTrial(dnsIsAway(endpoint, next), progress), Code.NODE_FILE, Next.none());
     } catch (StepException e) {
       if (e.code() != Code.NODE_FILE) {
@@ -215,6 +216,7 @@ public final class FinishHost implements Work {
               Next.on(newcomer.name(), "ls -l " + path).thenApply());
         });
     new Waiting(lookUpLimit, Duration.ofSeconds(1), progress)
+        .eager()
         .until(
             () ->
                 orTrial(dns.unresolved(), progress)

@@ -49,6 +49,7 @@ public final class HostCleaning implements Work {
                 """,
                 LIMIT)
             .ok()
+        && new StagedHost(host).paths().isEmpty()
         && new RuntimePods(host).ids().isEmpty()
         && Processes.running(host, Processes.CONTROL_PLANE).isEmpty();
   }

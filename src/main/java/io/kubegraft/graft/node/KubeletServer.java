@@ -47,8 +47,13 @@ public final class KubeletServer implements Work {
   public String act(Progress progress) {
     progress.at("waiting for " + action.server());
     awaitLocalProxy(progress);
-    progress.at("waiting for a pod network in /etc/cni/net.d");
-    awaitPodNetwork();
+    // A kubelet that began before its own API server asks it again only after ever longer pauses,
+    // and has no pods until then. Its restart ends that.
+    if (!newcomer.run("[ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]", LIMIT).ok()
+        || !conf().pointsTo(action.server())) {
+      progress.at("waiting for a pod network in /etc/cni/net.d");
+      awaitPodNetwork();
+    }
     KubeletEnv env = env();
     file(env.path()).replace(settled(env));
     conf().pointTo(action.server(), progress);
@@ -83,8 +88,9 @@ public final class KubeletServer implements Work {
         """
         # wait for a pod network
         n=0
-        while [ $n -lt 150 ] && ! ls /etc/cni/net.d/*.conf* >/dev/null 2>&1; do
-          n=$((n + 1)); sleep 0.2
+        found() { [ -e "$1" ]; }
+        while [ $n -lt 500 ] && ! found /etc/cni/net.d/*.conf*; do
+          n=$((n + 1)); sleep 0.05
         done
         """,
         LIMIT);

@@ -114,7 +114,7 @@ public final class KubeletUpgrade implements Work {
   /// @return why the node is not well with that version
   private Optional<String> restarted(String version, Progress progress) {
     return host.run(RESTART, TO_CHANGE).ok()
-        ? new Waiting(limit, PAUSE, progress).timeout(() -> missing(version), next())
+        ? new Waiting(limit, PAUSE, progress).eager().timeout(() -> missing(version), next())
         : Optional.of(host.name() + ": kubelet.service did not start");
   }
 

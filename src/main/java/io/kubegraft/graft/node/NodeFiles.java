@@ -13,25 +13,26 @@ import io.kubegraft.graft.join.DonorFiles;
 import io.kubegraft.graft.join.Registration;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.call.Digests;
 import io.kubegraft.plan.node.FirstWorker;
 import io.kubegraft.plan.node.KubeletEnv;
 import io.kubegraft.plan.node.NodeFile;
 import io.kubegraft.plan.node.Registries;
+import io.kubegraft.plan.node.StagedFiles;
 import io.kubegraft.plan.step.Action.CopyNodeFiles;
 import io.kubegraft.plan.step.MachineFlags;
 import io.kubegraft.plan.step.MadeFile;
+import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,26 +55,48 @@ public final class NodeFiles implements Work {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  private final CopyRoutes routes;
+  private final ProgramStream stream;
   private final DonorFiles donors;
   private final Host donor;
   private final Host newcomer;
   private final CopyNodeFiles action;
   private final Registration registration;
   private final Brought brought;
+  private final StagedHost record;
+  private boolean staging;
+
+  /// Whether `--stage` was at the host, in this run or an earlier one.
+  private boolean staged;
 
   /// What the check found, for `act` to work off.
   private Need need = Need.NOTHING;
 
   public NodeFiles(
       CopyRoutes routes, DonorFiles donors, Host donor, Host newcomer, CopyNodeFiles action) {
-    this.routes = routes;
+    this.stream =
+        new ProgramStream(
+            routes,
+            PROGRAMS
+                + donor.name()
+                + (action.firstWorker() ? " for a worker " : " ")
+                + action.extras(),
+            donor,
+            newcomer);
     this.donors = donors;
     this.donor = donor;
     this.newcomer = newcomer;
     this.action = action;
     this.registration = new Registration(action.labels(), action.taints());
     this.brought = new Brought(newcomer);
+    this.record = new StagedHost(newcomer);
+  }
+
+  /// Only the files that the action lists, and no credential.
+  public static Work staging(
+      CopyRoutes routes, DonorFiles donors, Host donor, Host newcomer, CopyNodeFiles action) {
+    NodeFiles files = new NodeFiles(routes, donors, donor, newcomer, action);
+    files.staging = true;
+    return files;
   }
 
   @Override
@@ -87,14 +110,18 @@ public final class NodeFiles implements Work {
                   throw new StepException(
                       Code.COPY_FAILED, donor.name() + ": " + path + " " + why, Next.plan());
                 }));
+    staged = record.paths().isPresent();
+    Set<String> elsewhere = new HashSet<>(action.installed());
+    if (staged && !staging) {
+      // Weeks may have passed, and a package's version says nothing of who has changed its
+      // programs.
+      all.settings().owned().forEach(it -> it.files().forEach(elsewhere::remove));
+    }
     NodeModel read =
-        all.with(
-            all.files().stream()
-                .filter(file -> !action.installed().contains(file.path()))
-                .toList());
+        all.with(all.files().stream().filter(file -> !elsewhere.contains(file.path())).toList());
     NodeModel donors = action.firstWorker() ? FirstWorker.files(read) : read;
     Map<String, String> texts = texts(donors);
-    NodeModel model = withMade(donors, texts);
+    NodeModel model = staging ? onlyStaged(donors, texts) : withMade(donors, texts);
     Map<String, ModelFile> models = byPath(model);
     List<String> paths = new ArrayList<>(models.keySet());
     texts.keySet().stream().filter(path -> !models.containsKey(path)).forEach(paths::add);
@@ -124,7 +151,35 @@ public final class NodeFiles implements Work {
                 .filter(file -> file.kind() != ModelFile.Kind.FILE)
                 .filter(file -> !present.isLike(file))
                 .toList());
-    return need.isEmpty() && !brought.needsReload() && notTrusted().isEmpty();
+    return !staged && need.isEmpty() && !brought.needsReload() && notTrusted().isEmpty();
+  }
+
+  /// @param texts lose the others, and their credentials
+  private NodeModel onlyStaged(NodeModel donors, Map<String, String> texts) {
+    Set<String> listed =
+        action.files().stream()
+            .map(PlannedFile::path)
+            .filter(StagedFiles::includes)
+            .collect(Collectors.toSet());
+    texts.keySet().removeIf(path -> !listed.contains(path) && !HostsFile.isOne(path));
+    texts.replaceAll(
+        (path, text) -> listed.contains(path) ? StagedFiles.withoutCredentials(text) : text);
+    return donors.with(
+        donors.files().stream()
+            .filter(file ->
+                file.kind() == ModelFile.Kind.FOLDER
+                    ? listed.stream().anyMatch(path -> path.startsWith(file.path() + "/"))
+                    : listed.contains(file.path())
+                        && (!isProgram(file, texts) || mayGoAsItIs(file.path())))
+            .toList());
+  }
+
+  private boolean mayGoAsItIs(String path) {
+    return StagedFiles.isProgram(path)
+        || donor
+            .readText(path)
+            .filter(text -> text.equals(StagedFiles.withoutCredentials(text)))
+            .isPresent();
   }
 
   /// CAs that it got, that the donor trusts and it does not.
@@ -155,23 +210,37 @@ public final class NodeFiles implements Work {
 
   @Override
   public String act(Progress progress) {
+    if (staged) {
+      dropOutdated();
+    }
     remember();
     progress.at("creating users and folders");
     frame();
     if (!need.programs().isEmpty()) {
-      new ProgramStream(routes, goods(), donor, newcomer, progress).send(need.programs());
+      stream.send(need.programs(), progress);
     }
     progress.at("writing configuration files");
     write();
     brought.reload();
-    return "configuration files: %d, programs: %d%s"
-        .formatted(
-            need.texts().size(),
-            need.programs().size(),
-            routes
-                .detour(donor, newcomer)
-                .map(why -> " (through this machine: " + why + ")")
-                .orElse(""));
+    if (staged && !staging) {
+      record.forget();
+    }
+    return "configuration files: " + need.texts().size() + ", " + stream.inWords(need.programs());
+  }
+
+  /// What was staged, and the donor no longer has.
+  private void dropOutdated() {
+    record.outdate(donors.of(donor, action.extras()));
+    // Kubespray's block, with its line for this host, is replaced as a whole.
+    if (brought.hostsLines().stream()
+        .anyMatch(line ->
+            !line.startsWith("#")
+                && !action.hostsLines().contains(line)
+                && !need.model().hostsBlock().contains(line)
+                && !action.to().addresses().contains(line.split("\\s")[0]))) {
+      brought.giveBack();
+      check();
+    }
   }
 
   /// Before anything is written.
@@ -180,6 +249,15 @@ public final class NodeFiles implements Work {
     // Also those that need no copy: a file that the host has just like the donor is its own.
     brought.remember(
         need.model().files().stream().map(ModelFile::path).filter(site::contains).toList());
+    if (staging) {
+      // A host that never joins gets its own runtime back.
+      List<String> ours = record.paths().orElse(List.of());
+      brought.remember(
+          Stream.concat(
+                  need.texts().keySet().stream(), need.programs().stream().map(ModelFile::path))
+              .filter(path -> !ours.contains(path) && !HostsFile.isOne(path))
+              .toList());
+    }
     Map<String, String> hosts = new LinkedHashMap<>(need.texts());
     hosts.keySet().removeIf(path -> !HostsFile.isOne(path));
     if (!hosts.isEmpty()) {
@@ -189,22 +267,8 @@ public final class NodeFiles implements Work {
 
   @Override
   public void verify(Progress progress) {
-    PresentFiles present =
-        PresentFiles.on(newcomer, need.model().files().stream().map(ModelFile::path).toList());
-    for (ModelFile program : need.programs()) {
-      if (present.size(program.path()) != program.size() || !present.isLike(program)) {
-        throw new StepException(
-            Code.COPY_FAILED,
-            "%s: %s %s after copying, expected %s bytes"
-                .formatted(
-                    newcomer.name(),
-                    program.path(),
-                    present.inWords(program.path()),
-                    program.size()),
-            Next.on(newcomer.name(), "df -h " + Shell.word(program.path())).thenApply());
-      }
-    }
-    routes.has(goods(), newcomer);
+
+    stream.verify(need.programs());
     List<String> notTrusted = notTrusted();
     if (!notTrusted.isEmpty()) {
       throw new StepException(
@@ -213,10 +277,9 @@ public final class NodeFiles implements Work {
               .formatted(newcomer.name(), donor.name(), String.join(", ", notTrusted)),
           Next.words("install the package ca-certificates on " + newcomer.name()).thenApply());
     }
+    Map<String, String> found = PresentFiles.digests(newcomer, need.texts().keySet());
     for (var text : need.texts().entrySet()) {
-      byte[] wanted = text.getValue().getBytes(StandardCharsets.UTF_8);
-      byte[] found = newcomer.read(text.getKey()).orElse(new byte[0]);
-      if (!java.util.Arrays.equals(wanted, found)) {
+      if (!sha256(text.getValue()).equals(found.get(text.getKey()))) {
         throw new StepException(
             Code.COPY_FAILED,
             "%s: %s does not have the content that was just written"
@@ -224,13 +287,6 @@ public final class NodeFiles implements Work {
             Next.on(newcomer.name(), "ls -l " + Shell.word(text.getKey())).thenApply());
       }
     }
-  }
-
-  private String goods() {
-    return PROGRAMS
-        + donor.name()
-        + (action.firstWorker() ? " for a worker " : " ")
-        + action.extras();
   }
 
   /// The newcomer's texts, by path: the donor's, rewritten.
@@ -377,38 +433,14 @@ public final class NodeFiles implements Work {
                       Base64.getMimeEncoder(76, new byte[] {'\n'})
                           .encodeToString(text.getBytes(StandardCharsets.UTF_8))));
         });
-    // tar keeps the number of an owner that has no name. chown would clear a setuid bit.
-    need.programs().stream()
-        .filter(file -> file.mode().length() <= 3)
-        .collect(
-            Collectors.groupingBy(
-                file -> file.owner() + ":" + file.group(),
-                Collectors.mapping(ModelFile::path, Collectors.toList())))
-        .forEach((owner, paths) ->
-            script.append("chown %s %s\n".formatted(Shell.quote(owner), Shell.words(paths))));
-    String written =
-        Shell.words(
-            Stream.concat(
-                    need.texts().keySet().stream(), need.programs().stream().map(ModelFile::path))
-                .toList());
-    script.append("sync ").append(written).append(" 2>/dev/null || sync\n");
+
+    script.append(ProgramStream.toDisk(List.copyOf(need.texts().keySet())));
     script.append("systemctl daemon-reload\n");
-    if (!written.isEmpty()) {
-      script.append("if command -v restorecon >/dev/null 2>&1; then restorecon -F ");
-      script.append(written);
-      script.append("; fi\n");
-    }
     newcomer.must(script.toString(), LIMIT);
   }
 
   private static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private record Need(

@@ -2,16 +2,23 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.graft.copy.CopyRoutes;
+import io.kubegraft.graft.copy.PresentFiles;
 import io.kubegraft.graft.copy.SteadyWrites;
+import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Sends a donor's programs to a newcomer as they are, in one stream. Where the first of them show
 /// that the line is slow, and both hosts have a processor to spare, the rest goes compressed.
 final class ProgramStream {
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration TO_DISK = Duration.ofMinutes(2);
 
   /// Two looks at what the processors did since they started, and how many there are.
   private static final String PROCESSORS =
@@ -25,29 +32,75 @@ final class ProgramStream {
   private final String goods;
   private final Host from;
   private final Host to;
-  private final Work.Progress progress;
 
   /// @param goods names what all newcomers get that are like this one
-  ProgramStream(CopyRoutes routes, String goods, Host from, Host to, Work.Progress progress) {
+  ProgramStream(CopyRoutes routes, String goods, Host from, Host to) {
     this.routes = routes;
     this.goods = goods;
     this.from = from;
     this.to = to;
-    this.progress = progress;
   }
 
-  void send(List<ModelFile> programs) {
+  void send(List<ModelFile> programs, Work.Progress progress) {
+    stream(programs, progress);
+    StringBuilder script = new StringBuilder("# write the programs to disk\nset -e\n");
+    // tar keeps the number of an owner that has no name. chown would clear a setuid bit.
+    programs.stream()
+        .filter(file -> file.mode().length() <= 3)
+        .collect(
+            Collectors.groupingBy(
+                file -> file.owner() + ":" + file.group(),
+                Collectors.mapping(ModelFile::path, Collectors.toList())))
+        .forEach((owner, paths) ->
+            script.append("chown %s %s\n".formatted(Shell.quote(owner), Shell.words(paths))));
+    to.must(script + toDisk(programs.stream().map(ModelFile::path).toList()), TO_DISK);
+  }
+
+  /// Lines of a script, for files that were just written.
+  static String toDisk(List<String> paths) {
+    return paths.isEmpty()
+        ? ""
+        : """
+        sync %1$s 2>/dev/null || sync
+        if command -v restorecon >/dev/null 2>&1; then restorecon -F %1$s; fi
+        """
+            .formatted(Shell.words(paths));
+  }
+
+  /// Once they are there, the host may send them to others.
+  void verify(List<ModelFile> programs) {
+    PresentFiles present = PresentFiles.on(to, programs.stream().map(ModelFile::path).toList());
+    for (ModelFile program : programs) {
+      if (present.size(program.path()) != program.size() || !present.isLike(program)) {
+        throw new StepException(
+            Code.COPY_FAILED,
+            "%s: %s %s after copying, expected %s bytes"
+                .formatted(
+                    to.name(), program.path(), present.inWords(program.path()), program.size()),
+            Next.on(to.name(), "df -h " + Shell.word(program.path())).thenApply());
+      }
+    }
+    routes.has(goods, to);
+  }
+
+  String inWords(List<ModelFile> programs) {
+    return "programs: "
+        + programs.size()
+        + routes.detour(from, to).map(why -> " (through this machine: " + why + ")").orElse("");
+  }
+
+  private void stream(List<ModelFile> programs, Work.Progress progress) {
     LinkSpeed.Trial trial = LinkSpeed.trial(programs);
     long total = bytes(programs);
-    Duration took = plain(trial.first(), 0, total);
+    Duration took = plain(trial.first(), 0, total, progress);
     if (trial.rest().isEmpty()) {
       return;
     }
     long done = bytes(trial.first());
     if (LinkSpeed.isSlow(done, took) && hasSpare(from) && hasSpare(to)) {
-      compressed(trial.rest());
+      compressed(trial.rest(), progress);
     } else {
-      plain(trial.rest(), done, total);
+      plain(trial.rest(), done, total, progress);
     }
   }
 
@@ -55,7 +108,7 @@ final class ProgramStream {
     return LinkSpeed.hasSpareProcessor(host.must(PROCESSORS, LIMIT));
   }
 
-  Duration plain(List<ModelFile> programs, long before, long total) {
+  Duration plain(List<ModelFile> programs, long before, long total, Work.Progress progress) {
     return routes.copy(
         goods,
         from,
@@ -67,7 +120,7 @@ final class ProgramStream {
 
   /// A pipe's status is its last command's, so tar's goes around gzip: an archive that tar has
   /// broken off is never taken for whole.
-  void compressed(List<ModelFile> programs) {
+  void compressed(List<ModelFile> programs, Work.Progress progress) {
     routes.copy(
         goods,
         from,
@@ -83,7 +136,7 @@ final class ProgramStream {
   private static String tar(List<ModelFile> programs) {
     StringBuilder list = new StringBuilder();
     programs.forEach(file -> list.append(file.path().substring(1)).append('\n'));
-    return "tar -C / --no-recursion -cf - -T /dev/stdin <<'LIST'\n" + list + "LIST\n";
+    return "tar -C / -h --no-recursion -cf - -T /dev/stdin <<'LIST'\n" + list + "LIST\n";
   }
 
   private static long bytes(List<ModelFile> programs) {

@@ -24,6 +24,7 @@ public final class RuntimeStart implements Work {
   public boolean check() {
     String script =
         Script.of("check the container runtime", "graft/node/runtime-current.sh")
+            .with("restart", StagedHost.RESTART)
             .with("unit", action.unit())
             .text();
     return newcomer.run(script, LIMIT).ok();
@@ -33,8 +34,8 @@ public final class RuntimeStart implements Work {
   public String act(Progress progress) {
     progress.at("starting " + action.unit());
     newcomer.must(
-        "set -e; systemctl daemon-reload; systemctl enable %1$s 2>/dev/null; systemctl restart %1$s"
-            .formatted(Shell.quote(action.unit())),
+        "set -e; systemctl daemon-reload; systemctl enable %1$s 2>/dev/null; systemctl restart %1$s; rm -f %2$s"
+            .formatted(Shell.quote(action.unit()), StagedHost.RESTART),
         LIMIT);
     return "started";
   }

@@ -13,11 +13,7 @@ public final class Reachability {
 
   /// By endpoint; what can't be told is absent.
   public static Map<String, Reach> tried(Host from, List<String> endpoints) {
-    return new HostProbe()
-        .look(
-            from,
-            new HostProbe.Ask(List.of(), List.of(), List.of(), List.of(), endpoints, List.of()))
-        .reaches();
+    return HostProbe.reaches(from, endpoints);
   }
 
   /// `host:port` of a URL.

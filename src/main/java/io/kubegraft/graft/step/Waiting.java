@@ -24,9 +24,24 @@ import java.util.regex.Pattern;
 /// @param limit how long it waits at most, before {@link TimeLimits} stretch it
 /// @param pause between two looks
 /// @param progress told what is missing
-public record Waiting(Duration limit, Duration pause, Progress progress) {
+/// @param shortest the pause in the beginning; it grows with the time that has passed
+public record Waiting(Duration limit, Duration pause, Progress progress, Duration shortest) {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Pattern ROLE = Pattern.compile("User \"[^\"]*\" cannot ");
+
+  public Waiting(Duration limit, Duration pause, Progress progress) {
+    this(limit, pause, progress, pause);
+  }
+
+  /// For what is often over in a moment, and sometimes takes minutes.
+  public Waiting eager() {
+    return new Waiting(limit, pause, progress, pause.dividedBy(5));
+  }
+
+  /// No wait gets longer by more than a tenth, or by the shortest pause.
+  Duration pauseAfter(Duration waited) {
+    return Duration.ofNanos(Math.clamp(waited.toNanos() / 10, shortest.toNanos(), pause.toNanos()));
+  }
 
   /// For a limit that the operator has set, which is not stretched.
   public static Waiting exactly(Duration limit, Duration pause, Progress progress) {
@@ -57,7 +72,10 @@ public record Waiting(Duration limit, Duration pause, Progress progress) {
     Optional<String> what = look(missing);
     while (what.isPresent() && !end.passed()) {
       progress.at("waiting: " + what.orElseThrow().lines().findFirst().orElse(""));
-      pause(pause, "interrupted while waiting: " + what.orElseThrow(), next);
+      pause(
+          pauseAfter(end.total().minus(end.left())),
+          "interrupted while waiting: " + what.orElseThrow(),
+          next);
       what = look(missing);
     }
     return what;

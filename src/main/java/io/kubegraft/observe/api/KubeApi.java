@@ -1,5 +1,9 @@
 package io.kubegraft.observe.api;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.NodeList;
+import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetList;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -35,6 +39,7 @@ import java.time.ZonedDateTime;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +129,7 @@ public final class KubeApi implements AutoCloseable {
         new KubernetesClientBuilder()
             .withConfig(config)
             .withHttpClientFactory(new JdkHttpClientFactory())
-            .withKubernetesSerialization(new LeanJson())
+            .withKubernetesSerialization(LeanJson.SHARED)
             .withHttpClientBuilderConsumer(builder ->
                 builder
                     .sslContext(tls.keys().getKeyManagers(), ApiServerTrust.of(tls.trusts()))
@@ -169,11 +174,15 @@ public final class KubeApi implements AutoCloseable {
               new KubernetesClientBuilder()
                   .withConfig(config)
                   .withHttpClientFactory(new JdkHttpClientFactory())
-                  .withKubernetesSerialization(new LeanJson())
+                  .withKubernetesSerialization(LeanJson.SHARED)
                   .build()) {
-            client
-                .getKubernetesSerialization()
-                .unmarshal("{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"items\":[]}");
+            Stream.of(
+                    Lease.class,
+                    ConfigMap.class,
+                    NodeList.class,
+                    PodList.class,
+                    DaemonSetList.class)
+                .forEach(type -> client.getKubernetesSerialization().unmarshal("{}", type));
           }
         });
   }

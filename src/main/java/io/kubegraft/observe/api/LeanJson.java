@@ -21,6 +21,9 @@ import java.util.zip.GZIPInputStream;
 ///
 /// Lists come compressed, a tenth of their size: they go through two encryptions, SSH's and TLS's.
 final class LeanJson extends KubernetesSerialization {
+  /// For all clients: each new one would learn every type of the API anew.
+  static final LeanJson SHARED = new LeanJson();
+
   private static final int MAGIC_FIRST = 0x1f;
   private static final int MAGIC_SECOND = 0x8b;
   private static final int CHUNK = 1 << 14;

@@ -2,6 +2,7 @@ package io.kubegraft.observe.host;
 
 import io.kubegraft.cluster.DataFolder;
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.Reach;
 import io.kubegraft.cluster.Tools;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,6 +60,14 @@ public final class HostProbe {
       skew = Skew.sharper(skew, clockAgain(host));
     }
     return answer.facts(ask, skew);
+  }
+
+  /// Of all facts only what comes of connections to these endpoints.
+  public static Map<String, Reach> reaches(Host host, List<String> endpoints) {
+    Ask ask = new Ask(List.of(), List.of(), List.of(), List.of(), endpoints, List.of());
+    return whole(host, host.run(ask.asShell() + "only_reach=yes\n" + SCRIPT, DEADLINE))
+        .facts(ask, new Skew(0, 0))
+        .reaches();
   }
 
   private Skew clockAgain(Host host) {

@@ -257,7 +257,7 @@ public final class ModelProbe {
 
   /// A file out of an archive often belongs to a number that no account has. Its copy is root's,
   /// unless that would let a program run as root.
-  private static String account(String name, String mode) {
+  public static String account(String name, String mode) {
     return name.equals("UNKNOWN") && mode.length() <= 3 ? "root" : name;
   }
 }

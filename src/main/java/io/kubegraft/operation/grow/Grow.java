@@ -50,6 +50,7 @@ public record Grow(Scope scope) implements Operation<GrowthFindings> {
 
   private GrowthFindings withPrerequisites(
       Session session, ClusterSpec spec, GrowthFindings found) {
+    found.models().nodes().values().forEach(session.donors()::seen);
     return PrerequisiteSurvey.look(
         session.fleet(), session.cluster(), spec, scope, session.forks(), found);
   }

@@ -12,6 +12,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.LiveCluster;
+import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.observe.host.EtcdProbe;
@@ -45,6 +46,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -271,13 +274,19 @@ public final class Survey {
       Supplier<HostFacts> look,
       boolean seen) {
     Asking asking = new Asking();
+    Asking beside = new Asking();
     String name = host.name();
-    return new Told(
-        asking.ifIn(toRead.facts().contains(name) && !seen, look),
-        asking.ifIn(toRead.nodes().contains(name), node),
-        asking.ifIn(toRead.controlPlanes().contains(name), () -> ControlPlaneProbe.read(host)),
-        asking.ifIn(toRead.etcd().contains(name), () -> EtcdProbe.read(host)),
-        asking.trouble);
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      // It takes as long as all other questions together.
+      Future<Optional<NodeModel>> model =
+          threads.submit(() -> beside.ifIn(toRead.nodes().contains(name), node));
+      var facts = asking.ifIn(toRead.facts().contains(name) && !seen, look);
+      var controlPlane =
+          asking.ifIn(toRead.controlPlanes().contains(name), () -> ControlPlaneProbe.read(host));
+      var etcd = asking.ifIn(toRead.etcd().contains(name), () -> EtcdProbe.read(host));
+      return new Told(
+          facts, Calls.get(model), controlPlane, etcd, beside.trouble.or(() -> asking.trouble));
+    }
   }
 
   /// Asks one thing after the other, and keeps the first trouble.

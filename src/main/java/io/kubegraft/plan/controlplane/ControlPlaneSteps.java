@@ -51,7 +51,10 @@ public final class ControlPlaneSteps {
                 node.donor().name(),
                 node.from(),
                 node.to(),
-                model.shared().stream().sorted().toList()),
+                model.shared().stream()
+                    .filter(path -> !model.programs().contains(path))
+                    .sorted()
+                    .toList()),
             "all control planes must use the same keys and policies",
             List.of(files));
   }

@@ -66,6 +66,7 @@ final class Order {
   private final Map<String, Step> files = new HashMap<>();
   private final Map<String, Step> runtimes = new HashMap<>();
   private final Map<String, Step> images = new HashMap<>();
+  private final Map<String, Step> programs = new HashMap<>();
   private final Map<String, Step> certificates = new HashMap<>();
   private final Map<String, Step> kubelets = new HashMap<>();
   private final Map<String, Step> announced = new HashMap<>();
@@ -167,6 +168,11 @@ final class Order {
           files.put(graft.name(), copied);
           runtimes.put(graft.name(), runtime);
           own.images(steps, runtime).ifPresent(step -> images.put(graft.name(), step));
+          own.programs(
+                  steps,
+                  node.controlPlane().map(ControlPlaneModel::programs).orElse(List.of()),
+                  runtime)
+              .ifPresent(step -> programs.put(graft.name(), step));
         });
     new EtcdCertificatePlan(spec, state, models)
         .forGraft(graft, grafts)
@@ -201,6 +207,7 @@ final class Order {
       List<Step> after = new ArrayList<>();
       after.addAll(last.map(List::of).orElse(configured));
       after.add(filled(graft));
+      after.addAll(StepList.ifAny(programs, graft.name()));
       after.add(shared);
       Optional.ofNullable(certificates.get(graft.name())).ifPresent(after::add);
       Step join = own.join(steps, stacked.joining(graft), after);
@@ -223,7 +230,11 @@ final class Order {
 
   private void joinWorker(Graft graft) {
     NodeSteps own = NodeSteps.of(graft, graft.node().orElseThrow(), spec, state);
-    Step join = own.joinAsWorker(steps, filled(graft));
+    Step join =
+        own.joinAsWorker(
+            steps,
+            Stream.concat(Stream.of(filled(graft)), StepList.ifAny(programs, graft.name()).stream())
+                .toList());
     kubelets.put(graft.name(), own.kubelet(steps, Phase.WORKERS, List.of(join)));
   }
 

@@ -2,6 +2,7 @@ package io.kubegraft.plan.host;
 
 import io.kubegraft.cluster.HostFacts;
 import io.kubegraft.cluster.HostFacts.Leftovers;
+import io.kubegraft.cluster.Staged;
 import io.kubegraft.plan.host.Expectations.Cluster;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -21,7 +22,8 @@ final class Remains {
       Set.of("nginx-proxy.yml", "nginx-proxy.yaml", "haproxy.yml", "haproxy.yaml");
 
   /// The same for files.
-  private static final Set<String> HARMLESS_FILES = Set.of("/etc/kubernetes/kubelet.env");
+  private static final Set<String> HARMLESS_FILES =
+      Set.of("/etc/kubernetes/kubelet.env", Staged.FILES);
 
   private Remains() {}
 

@@ -174,7 +174,18 @@ public final class LeavingNodes {
             .sorted()
             .collect(Collectors.toUnmodifiableList());
     for (RemovedHost leaver : going) {
-      if (leaver.node().isPresent() || hasLeftovers(leaver)) {
+      if (leaver.node().isEmpty()
+          && leaver.member().isEmpty()
+          && hasLeftovers(leaver)
+          && state.facts(leaver.host()).orElseThrow().cluster().isOnlyStaged()) {
+        steps
+            .in(Phase.CLEAN)
+            .add(
+                leaver.host(),
+                new RemovalAction.Unstage(leaver.nodeName()),
+                "it has never joined",
+                List.of());
+      } else if (leaver.node().isPresent() || hasLeftovers(leaver)) {
         steps
             .in(Phase.CLEAN)
             .add(

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.NodeModel;
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.plan.step.PlannedFile;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What becomes of a donor's file on its way to a newcomer.
 public final class NodeFile {
@@ -33,6 +34,16 @@ public final class NodeFile {
   /// Whether only its owner reads it: then no line of it is shown.
   public static boolean isSecret(ModelFile file) {
     return file.mode().endsWith("00");
+  }
+
+  /// Whether it is a large program that the container runtime does not need to take images in.
+  static boolean comesLater(ModelFile file, NodeModel model) {
+    return file.kind() == ModelFile.Kind.FILE
+        && file.size() > TEXT_LIMIT
+        && !model.site().paths().contains(file.path())
+        && (isUnder("/opt/cni/bin", file)
+            || Stream.of("kubelet", "kubeadm", "nerdctl", "containerd-stress")
+                .anyMatch(name -> file.path().equals(model.binDir() + "/" + name)));
   }
 
   /// Files and links; folders come with them.

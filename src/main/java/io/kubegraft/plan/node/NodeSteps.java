@@ -23,6 +23,7 @@ import io.kubegraft.plan.step.MadeFile;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.PlannedFile;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ public final class NodeSteps {
                 node.labels(),
                 node.taints(),
                 Stream.concat(
-                        NodeFile.planned(model).stream(),
+                        planned(false),
                         made().stream()
                             .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
                             .map(MadeFile::planned))
@@ -127,7 +128,10 @@ public final class NodeSteps {
                 hostsLines(),
                 first.isPresent(),
                 made(),
-                installed().flatMap(it -> it.files().stream()).toList(),
+                Stream.concat(
+                        installed().flatMap(it -> it.files().stream()),
+                        planned(true).map(PlannedFile::path))
+                    .toList(),
                 host.setup().files()),
             (first.isPresent() ? "there is no Ready worker; " : "")
                 + donor.name()
@@ -136,6 +140,34 @@ public final class NodeSteps {
                 + " with the same architecture"
                 + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
             List.of(before));
+  }
+
+  private Stream<PlannedFile> planned(boolean later) {
+    return NodeFile.planned(
+        model.with(
+            model.files().stream()
+                .filter(file -> NodeFile.comesLater(file, model) == later)
+                .toList()))
+        .stream();
+  }
+
+  /// @param more paths of a control plane's programs
+  public Optional<Step> programs(StepList steps, List<String> more, Step runtime) {
+    List<PlannedFile> files =
+        Stream.concat(
+                planned(true),
+                more.stream().map(path -> new PlannedFile(path, donor.name(), "", 0)))
+            .toList();
+    return files.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            steps
+                .in(Phase.PREPARE)
+                .add(
+                    host.name(),
+                    new Action.CopyPrograms(donor.name(), node.to().addresses().getFirst(), files),
+                    "they come while the runtime unpacks images",
+                    List.of(runtime)));
   }
 
   /// A name of the API leads where `BalancerNames` says, also if a registry has the same name.
@@ -218,7 +250,7 @@ public final class NodeSteps {
                     List.of(runtime)));
   }
 
-  public Step joinAsWorker(StepList steps, Step before) {
+  public Step joinAsWorker(StepList steps, List<Step> before) {
     return steps
         .in(Phase.WORKERS)
         .add(
@@ -233,7 +265,7 @@ public final class NodeSteps {
                 node.labels(),
                 node.taints()),
             "the token expires after some minutes; the cluster's CA is verified",
-            List.of(before));
+            before);
   }
 
   public Step kubelet(StepList steps, Phase phase, Collection<Step> after) {

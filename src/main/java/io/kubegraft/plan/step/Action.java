@@ -25,6 +25,7 @@ public sealed interface Action
     permits Action.Prepare,
         Action.InstallPackages,
         Action.CopyNodeFiles,
+        Action.CopyPrograms,
         Action.StartRuntime,
         Action.LoadImages,
         Action.Join,
@@ -38,6 +39,7 @@ public sealed interface Action
         BackupAction,
         RebootAction,
         StoreAction,
+        StageAction,
         CertificateAction,
         ControlPlaneAction,
         EtcdAction,
@@ -168,7 +170,7 @@ public sealed interface Action
   /// @param hostsLines lines for its /etc/hosts, `address name…`
   /// @param firstWorker whether the donor is a control plane and the newcomer a worker
   /// @param made what of the files the donor hasn't
-  /// @param installed paths of what the donor has and packages bring
+  /// @param installed paths of what the donor has and other steps bring
   /// @param extras paths of `kubegraft_extra_files`
   record CopyNodeFiles(
       String donor,
@@ -240,6 +242,38 @@ public sealed interface Action
         all.add(new PlannedFile("/etc/hosts", donor, "lines added to the host's own file", 0));
       }
       return all;
+    }
+
+    @Override
+    public List<String> others() {
+      return List.of(donor);
+    }
+  }
+
+  /// Brings programs of a donor as they are.
+  ///
+  /// @param address by which other hosts reach this one
+  record CopyPrograms(String donor, String address, List<PlannedFile> files) implements Action {
+    public CopyPrograms {
+      files = List.copyOf(files);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("node-programs", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return files.stream()
+          .map(file -> file.path().startsWith("/opt/cni/") ? "CNI plugins" : file.name())
+          .distinct()
+          .collect(Collectors.joining(", ", "copy ", " from " + donor));
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return files;
     }
 
     @Override

@@ -9,4 +9,8 @@ public record PlannedFile(String path, String from, String how, long bytes) {
   static PlannedFile made(String path, String by) {
     return new PlannedFile(path, by, "", 0);
   }
+
+  public String name() {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
 }

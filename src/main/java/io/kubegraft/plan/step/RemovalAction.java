@@ -223,4 +223,18 @@ public sealed interface RemovalAction extends Action {
       return "remove containers, volumes and configuration of Kubernetes from the host";
     }
   }
+
+  /// Takes from a host that never joined what `--stage` has brought, and nothing else.
+  record Unstage(String nodeName) implements RemovalAction {
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "unstage", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "delete the programs, images and settings that were staged";
+    }
+  }
 }

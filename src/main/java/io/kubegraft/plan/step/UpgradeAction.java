@@ -5,6 +5,7 @@ import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Lane.COPIES;
 import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import java.util.List;
@@ -77,7 +78,8 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public Handling handling() {
-      return new Handling("release", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "release", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITHOUT_WATCH, CHANGES_HOST)
           .usually(15);
     }
 
@@ -111,7 +113,7 @@ public sealed interface UpgradeAction extends Action
     @Override
     public Handling handling() {
       return new Handling(
-              "programs", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+              "programs", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITHOUT_WATCH, CHANGES_HOST)
           .usually(10);
     }
 

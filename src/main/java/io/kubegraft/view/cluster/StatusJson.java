@@ -49,6 +49,13 @@ public final class StatusJson {
     node.set("notInInventory", Json.array(Names.sorted(status.notInInventory())));
     node.set("membersNotInInventory", Json.array(Names.sorted(status.membersNotInInventory())));
     node.set("unfinished", Json.array(status.unfinished()));
+    new TreeMap<>(status.staged())
+        .forEach((host, staged) ->
+            node.withObjectProperty("staged")
+                .putObject(host)
+                .put("version", staged.version())
+                .put("at", staged.at())
+                .put("complete", staged.complete()));
     if (!status.rotations().isEmpty()) {
       node.set(
           "rotations", Json.array(status.rotations().stream().map(Rotation::inWords).toList()));

@@ -10,12 +10,14 @@ import io.kubegraft.cluster.Lack;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.RunAtWork;
+import io.kubegraft.cluster.Staged;
 import io.kubegraft.cluster.StoreHashes;
 import io.kubegraft.cluster.StoreReport;
 import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.etcd.EtcdFaultTolerance;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.StagedHosts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;
@@ -65,7 +67,8 @@ public final class StatusText {
       Map<String, Optional<List<Lack>>> lacks,
       Optional<String> endpointTrouble,
       List<Rotation> rotations,
-      StoreReport store) {
+      StoreReport store,
+      Map<String, Staged> staged) {
     /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
@@ -88,7 +91,8 @@ public final class StatusText {
           Map.of(),
           Optional.empty(),
           List.of(),
-          StoreReport.NONE);
+          StoreReport.NONE,
+          Map.of());
     }
 
     public Status {
@@ -100,10 +104,11 @@ public final class StatusText {
     }
 
     public Status with(Map<String, Optional<List<Lack>>> found) {
-      return with(found, store);
+      return with(found, store, staged);
     }
 
-    public Status with(Map<String, Optional<List<Lack>>> found, StoreReport data) {
+    public Status with(
+        Map<String, Optional<List<Lack>>> found, StoreReport data, Map<String, Staged> waiting) {
       return new Status(
           cluster,
           derived,
@@ -116,7 +121,8 @@ public final class StatusText {
           found,
           endpointTrouble,
           rotations,
-          data);
+          data,
+          waiting);
     }
 
     /// What a run began and has not finished.
@@ -167,6 +173,7 @@ public final class StatusText {
         .rotations()
         .forEach(it ->
             page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` goes on"));
+    StagedHosts.inWords(status.staged()).forEach(line -> page.fact("Staged", line));
     silent(cluster.api().silent());
 
     if (!cluster.api().servers().isEmpty()) {

@@ -8,6 +8,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TurnAction;
@@ -64,6 +65,12 @@ public record PlanSummary(
     return plan.steps().reversed().stream()
         .flatMap(step ->
             switch (step.action()) {
+              case StageAction.End end ->
+                  Stream.of(
+                      "stage "
+                          + Names.count(plan.changed().size(), "host")
+                          + " for "
+                          + end.version());
               case BackupAction.Take _ -> Stream.of("back up the cluster");
               case BackupAction.End _ -> Stream.of("take the whole cluster back to a backup");
               case StoreAction.Compact _ -> Stream.of("defragment etcd");

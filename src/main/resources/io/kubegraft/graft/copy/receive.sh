@@ -38,7 +38,7 @@ serve() {
       break
     fi
     [ -d "/proc/$server" ] || { port=0 && break; }
-    sleep 0.05
+    sleep 0.02
   done
   # It may still get the port later, when nobody comes any more.
   [ "$port" != 0 ] || kill "$server"

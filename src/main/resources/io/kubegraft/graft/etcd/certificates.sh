@@ -2,6 +2,8 @@
 # The certificates of one host: the pairs $pairs in $folder. A member's must name $dns and $addresses.
 # judge FOLDER PAIR: prints what is wrong with it.
 : "${dns?}" "${addresses?}"
+# Else each call of openssl reads all CAs that the system trusts, and that is nine tenths of its time.
+export SSL_CERT_FILE=/dev/null
 judge() {
   c=$1/$2.pem k=$1/$2-key.pem
   if [ ! -s "$c" ] || [ ! -s "$k" ]; then

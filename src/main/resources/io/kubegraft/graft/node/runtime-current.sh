@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # Succeeds if the runtime $unit runs, starts at boot, and was started after its files were last changed.
-: "${unit?}"
+: "${unit?}" "${restart?}"
+[ ! -e "$restart" ] || exit 1
 property() { systemctl show -p "$1" "$unit" | sed 's/^[^=]*=//'; }
 systemctl is-active --quiet "$unit" && systemctl is-enabled --quiet "$unit" || exit 1
 [ "$(property NeedDaemonReload)" = no ] || exit 1

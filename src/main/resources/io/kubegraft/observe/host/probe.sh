@@ -283,7 +283,8 @@ leftovers() {
   for file in /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf \
     /etc/kubernetes/admin.conf /etc/kubernetes/pki/ca.crt /etc/kubernetes/ssl/ca.crt \
     /etc/kubernetes/kubelet.env /var/lib/kubelet/config.yaml /var/lib/kubelet/pki \
-    /var/lib/etcd/member /var/lib/etcd/.kubegraft-removing /etc/etcd.env /etc/ssl/etcd/ssl; do
+    /var/lib/etcd/member /var/lib/etcd/.kubegraft-removing /etc/etcd.env /etc/ssl/etcd/ssl \
+    /var/lib/kubegraft/staged-files; do
     [ -e "$file" ] || continue
     case $file in
       # Data that are marked are a learner's of ours, which never voted; whoever adds it clears them.
@@ -391,6 +392,13 @@ look() {
   export LC_ALL PATH
   unset CDPATH
   clock start
+  if [ -n "${only_reach:-}" ]; then
+    for endpoint in $ask_endpoints; do reach "$endpoint" & done
+    wait
+    clock finish
+    say end
+    return
+  fi
   # The slow part answers into the pipe's buffer while the rest is read.
   slow | {
     kind

@@ -197,7 +197,8 @@ class DirectCopyTest {
         "127.0.0.1",
         receiving,
         Duration.ofSeconds(20),
-        _ -> {});
+        _ -> {},
+        () -> {});
   }
 
   /// The donor, whose way leads past somebody else.

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class ManyNewcomers {
   private static final int FASTER = 20;
   private static final Map<String, Long> BYTES =
-      Map.of("files", 331_000_000L, "images", 45_000_000L);
+      Map.of("files", 122_000_000L, "node-programs", 209_000_000L, "images", 45_000_000L);
 
   private final Map<String, Double> seconds;
   private final double bytesPerSecond;

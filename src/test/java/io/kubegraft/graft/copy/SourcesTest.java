@@ -9,16 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(20)
 class SourcesTest {
   private final Sources sources = new Sources(CopyLimit.HALF);
   private final Host donor = new ShellHost("donor");
 
-  @Test
-  void aDonorServesOneAtATime() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(strings = {"programs", "images"})
+  void aDonorServesOneAtATime(String goods) throws InterruptedException {
     Sources.Place first = sources.borrow("programs", donor, false);
-    Thread second = waiting("programs");
+    Thread second = waiting(goods);
     await().until(() -> second.getState() == Thread.State.TIMED_WAITING);
 
     first.close();

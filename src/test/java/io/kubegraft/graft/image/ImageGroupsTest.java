@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ImageGroupsTest {
   private static final long MIB = 1 << 20;
   private static final Map<String, Long> SIZES =
-      Map.of("pause", MIB, "proxy", 30 * MIB, "dns", 33 * MIB, "more", MIB, "network", 150 * MIB);
+      Map.of("pause", MIB, "proxy", 130 * MIB, "dns", 125 * MIB, "more", MIB, "network", 600 * MIB);
 
   @Test
   void smallOnesGoTogetherInTheirOrderAndALargeOneByItself() {

@@ -35,14 +35,14 @@ class ProgramStreamTest {
 
   @Test
   void programsArriveAsTheyAre() throws IOException {
-    stream().send(List.of(program(KUBELET), program(PLUGIN)));
+    stream().send(List.of(program(KUBELET), program(PLUGIN)), (_, _, _) -> {});
 
     assertAreThere();
   }
 
   @Test
   void compressedOnesArriveAsTheyAre() throws IOException {
-    stream().compressed(List.of(program(KUBELET), program(PLUGIN)));
+    stream().compressed(List.of(program(KUBELET), program(PLUGIN)), (_, _, _) -> {});
 
     assertAreThere();
   }
@@ -58,13 +58,14 @@ class ProgramStreamTest {
   void whatTheDonorCanNotSendIsAFailureAlsoBehindGzip() {
     List<ModelFile> programs = List.of(program(KUBELET), program("/usr/local/bin/gone"));
 
-    assertThatThrownBy(() -> stream().plain(programs, 0, 1)).hasMessageContaining("k8s-node4");
-    assertThatThrownBy(() -> stream().compressed(programs)).hasMessageContaining("k8s-node4");
+    assertThatThrownBy(() -> stream().plain(programs, 0, 1, (_, _, _) -> {}))
+        .hasMessageContaining("k8s-node4");
+    assertThatThrownBy(() -> stream().compressed(programs, (_, _, _) -> {}))
+        .hasMessageContaining("k8s-node4");
   }
 
   private ProgramStream stream() {
-    return new ProgramStream(
-        new CopyRoutes(Map.of()), "programs", donor, newcomer, (_, _, _) -> {});
+    return new ProgramStream(new CopyRoutes(Map.of()), "programs", donor, newcomer);
   }
 
   private static ModelFile program(String path) {

@@ -17,6 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WaitingTest {
@@ -152,5 +154,15 @@ class WaitingTest {
                     Code.JOIN,
                     Next.none()))
         .isInstanceOf(KubernetesClientException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 200", "5, 500", "600, 1000"})
+  void anEagerWaitLooksLessOftenAsTimePasses(int seconds, int millis) {
+    assertThat(
+            new Waiting(Duration.ofHours(1), Duration.ofSeconds(1), told)
+                .eager()
+                .pauseAfter(Duration.ofSeconds(seconds)))
+        .hasMillis(millis);
   }
 }

@@ -73,7 +73,8 @@ class StatusTextTest {
                 Map.of(),
                 Optional.of("a:6443 leads only to n1"),
                 List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())),
-                StoreReport.NONE)
+                StoreReport.NONE,
+                Map.of())
             .with(Map.of());
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 leads");
@@ -306,7 +307,8 @@ class StatusTextTest {
                     new StoreSize(mb << 20, used << 20, 2L << 30)),
                 List.of(),
                 Optional.empty(),
-                Map.of()));
+                Map.of()),
+            Map.of());
     String text = StatusText.render(status, Look.plain());
     assertThat(text).contains(words);
     assertThat(text.contains("kubegraft defrag")).isEqualTo(!words.isEmpty());
@@ -322,7 +324,8 @@ class StatusTextTest {
                 Map.of(),
                 List.of(),
                 Optional.of(new StoreHashes(7, Map.of("a", "1", "b", "2"))),
-                Map.of()));
+                Map.of()),
+            Map.of());
     assertThat(status.isHealthy()).isFalse();
     assertThat(StatusJson.render(status)).containsPattern("\"same\" ?: ?false");
   }

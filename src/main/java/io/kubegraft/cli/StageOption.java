@@ -1,0 +1,32 @@
+package io.kubegraft.cli;
+
+import io.kubegraft.operation.stage.Stage;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.session.InventoryCommand;
+import io.kubegraft.session.Operation;
+import picocli.CommandLine.Option;
+
+/// `--stage`, for every command that brings programs to hosts.
+final class StageOption {
+  @Option(
+      names = "--stage",
+      description =
+          "Do only what the cluster does not notice: checks, programs, images. No key is copied. The same command without it does the rest later.")
+  private boolean wanted;
+
+  boolean isWanted() {
+    return wanted;
+  }
+
+  Operation<?> of(Operation<?> whole, InventoryCommand command) {
+    if (!wanted) {
+      return whole;
+    }
+    Operator operator = command.operator();
+    return new Stage<>(
+        whole,
+        Next.here(
+            Next.apply().inWords(operator.changingBy(operator.change().replace(" --stage", "")))));
+  }
+}
