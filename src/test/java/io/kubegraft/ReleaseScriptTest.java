@@ -1,0 +1,91 @@
+package io.kubegraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The gates of `dist/release`, with real git and gpg, in a repository whose tests and build are a
+/// line each.
+class ReleaseScriptTest {
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void aRepositoryWhoseFiguresAreMeasured() throws Exception {
+    assumeTrue(sh("command -v git gpg").contains("gpg"), "git or gpg is not on this machine");
+    assertThat(
+            sh(
+                """
+                git init -q; git config user.name test; git config user.email test@example.org
+                mkdir -p dist docs src/main bin
+                cp "$CHECKOUT"/dist/{release,twice,start} dist/; cp "$CHECKOUT/pom.xml" .
+                printf 'target\\n.gnupg\\n' >.gitignore; echo one >src/main/program
+                echo '[ "$1" = --all ] && eval "$TESTS"' >test
+                echo 'cd "$1" && sha256sum -c SHA256SUMS' >dist/test
+                echo 'mkdir -p target/dist; cd target/dist; { grep -m1 "<version>" ../../pom.xml; $MORE; } >package; sha256sum package >SHA256SUMS' >bin/mvn
+                printf 'IMPLEMENTOR="Eclipse Adoptium"\\nJAVA_VERSION="25"\\n' >release; touch bin/javac
+                chmod +x bin/javac test dist/test bin/mvn; git add .; git commit -qm program
+                echo "Measured at commit $(git rev-parse --short HEAD), on" >docs/tested.md; git add .; git commit -qm figures
+                """))
+        .endsWith("exit 0");
+  }
+
+  @Test
+  void aReleaseHasItsVersionSignedSumsAndATagAndIsMadeOnce() throws Exception {
+    assertThat(
+            sh(
+                """
+                trap 'gpgconf --kill gpg-agent' EXIT
+                gpg --batch --passphrase '' --quick-generate-key maker future-default
+                dist/release 9.8.7 maker; git tag --verify v9.8.7
+                cd target/release/9.8.7; gpg --verify SHA256SUMS.asc SHA256SUMS; cat package
+                """))
+        .endsWith("<version>9.8.7</version>\nexit 0");
+    assertThat(sh("dist/release 9.8.7")).contains("released already").endsWith("exit 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          dist/release v9                                                    | three numbers
+          touch new; dist/release 9.8.7                                      | not committed
+          echo two >src/main/program; git commit -qam x; dist/release 9.8.7  | since its figures were measured
+          TESTS=false dist/release 9.8.7                                     | a test has failed
+          TESTS='git commit -q --allow-empty -m x' dist/release 9.8.7        | a newer commit
+          MORE=pwd dist/release 9.8.7                                        | two builds of this commit differ
+          """)
+  void nothingIsReleasedUnlessEveryGateOpens(String command, String why) throws Exception {
+    assertThat(sh(command)).contains(why).endsWith("exit 1");
+    assertThat(sh("git tag")).isEqualTo("exit 0");
+    assertThat(folder.resolve("target/release/9.8.7")).doesNotExist();
+  }
+
+  private String sh(String script) throws Exception {
+    Process process =
+        new ProcessBuilder(
+                "env",
+                "-i",
+                "HOME=" + folder,
+                "JAVA_HOME=" + folder,
+                "PATH=" + folder + "/bin:" + System.getenv("PATH"),
+                "CHECKOUT=" + Path.of("").toAbsolutePath(),
+                "bash",
+                "-ec",
+                script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+        + "exit "
+        + process.waitFor();
+  }
+}

@@ -1,0 +1,283 @@
+package io.kubegraft.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kubegraft.problem.Shell;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Each package is installed on a host of the lab, and a user who is not root adds a worker with
+/// it. So does a clone, and so do the examples of pipelines.
+@Story(minutes = 14, covers = "^dist/|^kubegraft$|^pom.xml|^examples/pipelines/")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class PackagesIT {
+  private static final Path DIST = Path.of("target/dist");
+  private static final String DESK = "k8s-node2";
+  private static final String WORKER = "k8s-node6";
+  private static final String HOME = "/home/operator";
+  private static final String APPLY = " apply --yes -i inventory.ini";
+
+  @TempDir static Path folder;
+
+  @BeforeAll
+  static void packagesAreMade(Lab lab) {
+    LocalProgram.start(
+            List.of(
+                "sh",
+                "-c",
+                "dist/make \"$(./kubegraft --version | cut -d ' ' -f 2)\" 2026-12-01T00:00:00Z"),
+            Map.of("KUBEGRAFT_NO_BUILD", "1"))
+        .await(Duration.ofMinutes(15))
+        .mustBeOk();
+    lab.anew();
+    lab.in(
+            Map.of("D", folder.toString()),
+            List.of(
+                "sh",
+                "-ec",
+                """
+                mkdir $D/.ssh; cp ~/.ssh/id_ed25519 ~/.ssh/known_hosts $D/.ssh/
+                sed '/ansible_host=/s/$/ ansible_user=root/' examples/2-add-worker.ini >$D/inventory.ini
+                export GNUPGHOME=$D/gpg; mkdir -m 700 $GNUPGHOME
+                gpg --batch --passphrase '' --quick-generate-key ops future-default
+                gpg --armor --export >$D/ops.asc; gpgconf --kill gpg-agent
+                tar -C $D -cf $D/home.tar .ssh inventory.ini ops.asc
+                """))
+        .await()
+        .mustBeOk();
+  }
+
+  @Test
+  @Order(1)
+  void theFirstThreeCommandsOfReadmeLeadToAPlan(Lab lab) {
+    desk(lab, DESK, ".deb");
+    lab.must(
+        DESK,
+        "echo 'operator ALL=NOPASSWD: ALL' >/etc/sudoers.d/operator; rm "
+            + HOME
+            + "/.ssh/known_hosts");
+    List<String> commands =
+        LocalProgram.read(Path.of("README.md")).split("```\n")[1].lines().toList();
+
+    assertThat(commands).hasSize(3);
+    as(lab, DESK, commands.getFirst());
+    // On a terminal, and every question gets a yes.
+    as(
+        lab,
+        DESK,
+        "yes yes | head -n 4 | script -qec " + Shell.quote(commands.get(1)) + " /dev/null");
+    assertThat(as(lab, DESK, commands.getLast())).contains("1 worker to add");
+    addsAWorker(lab, () -> as(lab, DESK, "kubegraft" + APPLY));
+  }
+
+  @Test
+  @Order(2)
+  void theFirstPlanHasKeptItsClassesAndDamagedOnesChangeNothing(Lab lab) {
+    String kept = HOME + "/.cache/kubegraft/loaded/*.jsa";
+    Lab.until(
+        "the file of classes", Duration.ofMinutes(3), () -> lab.sh(DESK, "ls " + kept).exit() == 0);
+    assertThat(
+            as(
+                lab,
+                DESK,
+                "JDK_JAVA_OPTIONS=-Xlog:class+load kubegraft --version | grep 'SshClient '"))
+        .contains("shared objects file");
+    String version = as(lab, DESK, "kubegraft --version 2>&1");
+    for (String damage : List.of("truncate -s 2000000", "shred -n 1", "truncate -s 0")) {
+      lab.must(DESK, damage + " " + kept);
+      assertThat(as(lab, DESK, "kubegraft --version 2>&1")).isEqualTo(version);
+    }
+  }
+
+  /// gh is a stand-in.
+  @Test
+  @Order(3)
+  void theCommandsOfGithubsWorkflows(Lab lab) throws IOException {
+    String runner =
+        """
+        PULL_REQUEST=7 REVIEWED=abc
+        gh() { case $1 in pr) cp "$5" ~/comment ;; run) cp ~/plan/plan.json . ;; esac; }
+        """;
+    List<String> jobs = new ArrayList<>();
+    for (String file : List.of("github-change.yml", "github-night.yml")) {
+      pipeline(file)
+          .path("jobs")
+          .forEachEntry((name, job) ->
+              jobs.add(checkout(name) + runner + String.join("\n", job.findValuesAsText("run"))));
+    }
+
+    addsAWorker(lab, () -> jobs.forEach(job -> as(lab, DESK, job)));
+
+    assertThat(as(lab, DESK, "cat comment; ls night/backups")).contains("1 worker to add", ".gpg");
+  }
+
+  @Test
+  @Order(4)
+  void theTarAndTheZip(Lab lab) {
+    lab.must(DESK, "apt-get remove -y kubegraft && test ! -e /usr/lib/kubegraft");
+    desk(lab, DESK, ".tar.gz");
+    addsAWorker(
+        lab,
+        () ->
+            as(
+                lab,
+                DESK,
+                "tar -xzf *.tar.gz; ln -s kubegraft-*/bin/kubegraft link; ./link" + APPLY));
+
+    desk(lab, DESK, ".zip");
+    lab.install(Path.of("/usr/bin/unzip"), DESK, "/usr/local/bin/unzip");
+    addsAWorker(
+        lab,
+        () ->
+            as(
+                lab,
+                DESK,
+                "mv kubegraft-*/runtime java; unzip -qd zip *.zip; JAVA_HOME=~/java zip/*/bin/kubegraft"
+                    + APPLY));
+  }
+
+  @Test
+  @Order(5)
+  void theRpm(Lab lab) {
+    LocalProgram.run(List.of("lab/lab", "reset", DESK, "--as", "dnf")).mustBeOk();
+    desk(lab, DESK, ".rpm");
+    lab.must(DESK, "dnf install -y " + HOME + "/*.rpm");
+    addsAWorker(lab, () -> as(lab, DESK, "kubegraft" + APPLY));
+    lab.must(
+        DESK, "rpm --verify kubegraft && rpm --erase kubegraft && test ! -e /usr/lib/kubegraft");
+  }
+
+  /// Each job in a container of its own; curl is a stand-in.
+  @Test
+  @Order(6)
+  void theImageWithTheCommandsOfGitlabsPipeline(Lab lab) throws IOException {
+    String node = "k8s-node5";
+    desk(lab, node, ".oci.tar");
+    lab.must(node, "ctr images import " + HOME + "/*.oci.tar && chown -R 1000 " + HOME);
+    String run =
+        "ctr run --rm --net-host --mount type=bind,options=rbind,src="
+            + HOME
+            + ",dst=/work %s $(ctr images ls -q) job ";
+    String runner =
+        """
+        [ "$(id -u)" = 1000 ]
+        curl --version
+        SSH_KEY=/work/.ssh/id_ed25519 KNOWN_HOSTS=/work/.ssh/known_hosts
+        curl() {
+          at=/work/$(echo "$6" | tr / _)
+          case $4 in --data-urlencode) cp "${5#*@}" /work/comment ;; --upload-file) cp "$5" "$at" ;; -o) cp "$at" "$5" ;; esac
+        }
+        """;
+    JsonNode pipeline = pipeline("gitlab-ci.yml");
+
+    addsAWorker(
+        lab,
+        () ->
+            pipeline.forEachEntry((name, job) ->
+                lab.must(
+                    node,
+                    run.formatted("")
+                        + "sh -ec "
+                        + Shell.quote(
+                            checkout(name)
+                                + runner
+                                + lines(pipeline.at("/default/before_script"))
+                                + lines(job.path("script"))))));
+
+    assertThat(lab.must(node, "cd " + HOME + "; cat comment; ls backup/backups"))
+        .contains("1 worker to add", ".gpg");
+    assertThat(
+            lab.must(
+                node,
+                "chown -R 4711 "
+                    + HOME
+                    + "; "
+                    + run.formatted(
+                        "--user 4711:4711 --mount type=bind,options=rbind:ro,src="
+                            + HOME
+                            + "/.ssh,dst=/home/kubegraft/.ssh")
+                    + "kubegraft plan -i inventory.ini"))
+        .as("a user that the image does not know")
+        .contains("No changes");
+  }
+
+  @Test
+  @Order(7)
+  void aCloneOfTheLastCommitBuildsItself(Lab lab, @TempDir Path home) {
+    Map<String, String> there = Map.of("D", home.toString(), "MAVEN_OPTS", "-Duser.home=" + home);
+    String nobody =
+        "cd $D; exec setpriv --reuid=nobody --regid=nogroup --clear-groups env -u XDG_STATE_HOME HOME=$D sh -ec ";
+    LocalProgram.start(
+            List.of(
+                "sh",
+                "-ec",
+                "git clone -q --bare --no-local . $D/kubegraft.git; tar -C $D -xf "
+                    + folder
+                    + "/home.tar; chown -R nobody $D; "
+                    + nobody
+                    + "'git clone -q file://$D/kubegraft.git; kubegraft/kubegraft --version'"),
+            there)
+        .await(Duration.ofMinutes(15))
+        .mustBeOk();
+
+    addsAWorker(
+        lab,
+        () ->
+            lab.in(
+                    there,
+                    List.of(
+                        "sh",
+                        "-ec",
+                        nobody
+                            + "'kubegraft/kubegraft"
+                            + APPLY
+                            + " --private-key $D/.ssh/id_ed25519 --ssh-common-args=-oUserKnownHostsFile=$D/.ssh/known_hosts'"))
+                .await()
+                .mustBeOk());
+  }
+
+  private static JsonNode pipeline(String file) throws IOException {
+    return new YAMLMapper().readTree(Path.of("examples/pipelines", file).toFile());
+  }
+
+  private static String lines(JsonNode script) {
+    return script.valueStream().map(line -> line.asText() + "\n").collect(Collectors.joining());
+  }
+
+  private static String checkout(String job) {
+    return "install -D -m 644 inventory.ini %1$s/inventory/hosts.ini; cp ops.asc %1$s; cd %1$s\n"
+        .formatted(job);
+  }
+
+  private static void addsAWorker(Lab lab, Runnable adding) {
+    lab.blank(WORKER);
+    assertThat(lab.nodes()).doesNotContain(WORKER);
+    adding.run();
+    lab.assertInService(WORKER);
+  }
+
+  /// Its user gets a package, a key and an inventory.
+  private static void desk(Lab lab, String host, String ending) {
+    String name = DIST.toFile().list((_, it) -> it.endsWith(ending))[0];
+    lab.install(DIST.resolve(name), host, HOME + "/" + name);
+    lab.install(folder.resolve("home.tar"), host, HOME + "/home.tar");
+    as(lab, host, "tar -xf home.tar");
+  }
+
+  private static String as(Lab lab, String host, String script) {
+    return lab.must(host, "su - operator -c " + Shell.quote("set -e\n" + script));
+  }
+}
