@@ -1,9 +1,8 @@
-"""Figures of runs, for bench/story, bench/copies and bench/many. OUTPUT is what `apply -o json` prints, or events.jsonl.
+"""Figures of runs, for bench/story and bench/many. OUTPUT is what `apply -o json` prints, or events.jsonl.
 
-figures.py chain OUTPUT HOST...: the longest chain of steps that each host waited for.
-figures.py steps OUTPUT HOST: `kind=seconds` of each step of a host.
-figures.py run NUMBER SECONDS KILOBYTES OUTPUT FIGURES: prints one run of bench/story, and adds a line to FIGURES.
-figures.py all FIGURES: medians and 95th percentiles.
+events.py steps OUTPUT HOST: `kind=seconds` of each step of a host.
+events.py run NUMBER SECONDS KILOBYTES OUTPUT FIGURES: prints one run of bench/story, and adds a line to FIGURES.
+events.py all FIGURES: medians and 95th percentiles.
 """
 import json
 import sys
@@ -34,24 +33,6 @@ def join(events, host):
     return min(time(e) for e in events if e.get("step") == step and time(e) > begin) - begin
 
 
-def chain(events, host):
-    """From the host's last step back to the beginning, each time to the step that was waited for last."""
-    steps = {step["id"]: step for step in events[0]["plan"]["steps"]}
-    began = {e["step"]: time(e) for e in events if e["event"] == "step-started"}
-    ended = {e["step"]: time(e) for e in events if e["event"] == "step-done"}
-    step = max((each for each in ended if steps[each]["host"] == host), key=ended.get)
-    parts, end = [], ended[step]
-    while step:
-        name = steps[step]["kind"] + ("" if steps[step]["host"] == host else f" ({steps[step]['host']})")
-        before = max(steps[step]["after"], key=ended.get, default=None)
-        idle = began[step] - (ended[before] if before else time(events[0]))
-        parts.insert(0, f"{name} {ended[step] - began[step]:.1f}")
-        if idle > 0.1:
-            parts.insert(0, f"its turn {idle:.1f}")
-        step = before
-    print(f"  {host} waited {end - time(events[0]):.1f} s for: " + ", ".join(parts))
-
-
 def stall(kind):
     return kind["longestStallMillis"] / 1000
 
@@ -78,8 +59,6 @@ def run(number, seconds, kilobytes, output, figures):
             f" {writes['failures']} of {writes['requests']} writes failed; longest stall"
             f" {reads['longestStallMillis']} ms and {writes['longestStallMillis']} ms"
         )
-    chain(events, "k8s-node3")
-    chain(events, "k8s-node6")
     restarts = [max(stall(e["reads"]), stall(e["writes"])) for e in felt["endpoints"] if e["restarted"]]
     print("  restarted API servers away: " + (", ".join(f"{s:.1f} s" for s in restarts) or "none was restarted"))
     print(f"  etcd leader changes: {felt['leaderChanges']}")
@@ -112,9 +91,6 @@ def every(figures):
 
 
 match sys.argv[1:]:
-    case "chain", output, *hosts:
-        for each in hosts:
-            chain([event for event in documents(output) if "event" in event], each)
     case "steps", output, host:
         *_, proof = documents(output)
         for step in proof["steps"]:
