@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every operation, on clusters of many shapes, by runs that are killed anywhere and with hosts
 /// that die for a while: the {@link Laws} hold all the way, the next run always goes on, and in the
@@ -113,6 +114,25 @@ class ModelTest {
           broken.getFirst().getCause());
     }
     assertThat(done).contains(kinds);
+  }
+
+  /// The seeds make a dead member, in a pod and as a service. Its successor is a learner that has
+  /// not started for one moment only, which seeded kills seldom meet.
+  @ParameterizedTest
+  @ValueSource(longs = {136, 605})
+  void theReplacementOfADeadMemberGoesOnWhereverItWasKilled(long seed) {
+    boolean whole = false;
+    for (int moment = 1; !whole; moment++) {
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      Task task = Task.replace(random);
+      assertThat(task.cluster().machines(host -> !host.on && host.etcdData)).hasSize(1);
+      ModelRun killed = run(task, accepted(task), new ArrayList<>());
+      killed.killAt(moment);
+      whole = killed.carryOut(random);
+
+      assertThat(run(task, accepted(task), new ArrayList<>()).carryOut(random)).isTrue();
+      task.reached().run();
+    }
   }
 
   private static void carryOut(Task task, Random random, List<String> log) {

@@ -17,9 +17,11 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -33,6 +35,10 @@ final class PredictedState {
   private final Map<String, Node> nodes = new TreeMap<>();
   private final Map<String, ApiServer> servers = new TreeMap<>();
   private final List<EtcdMember> members;
+
+  /// IDs of the members that a run which was cut off has begun, and that this plan finishes.
+  private final Set<String> finished = new HashSet<>();
+
   private ClusterSettings settings;
 
   private PredictedState(ClusterSpec spec, ClusterState state) {
@@ -94,7 +100,10 @@ final class PredictedState {
   }
 
   private void member(String host, String name, String peerUrl, String clientUrl) {
-    members.removeIf(member -> member.peerUrls().contains(peerUrl));
+    members.stream()
+        .filter(member -> member.peerUrls().contains(peerUrl))
+        .forEach(member -> finished.add(member.id()));
+    members.removeIf(member -> finished.contains(member.id()));
     members.add(
         new EtcdMember(
             "of " + host,
@@ -129,7 +138,7 @@ final class PredictedState {
             state.api().silent(),
             List.copyOf(servers.values())),
         settings,
-        new EtcdState(state.etcd().clusterIds(), members, state.etcd().health()),
+        new EtcdState(state.etcd().clusterIds(), members, state.etcd().without(finished).health()),
         List.copyOf(nodes.values()),
         state.daemonSets(),
         state.hosts());
