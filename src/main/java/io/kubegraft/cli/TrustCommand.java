@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /// public key in place. What `ssh-keyscan` and `ssh-copy-id` do, with a look before.
 @Command(
     name = "trust",
-    description = "Show host keys, add them to known_hosts, and install your public key (with -k).",
+    description = "Show host keys, add them to known_hosts, and install your public key.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -158,17 +158,18 @@ public final class WorkFactory {
       case Action.CopyNodeFiles files ->
           new NodeFiles(routes, donors, fleet.host(files.donor()), host, files);
       case Action.CopyPrograms programs ->
-          new ProgramCopy(routes, fleet.host(programs.donor()), host, programs);
+          routes.inTurn(
+              host, new ProgramCopy(routes, fleet.host(programs.donor()), host, programs));
       case StageAction.Begin begin -> Work.of(_ -> new StagedHost(host).begin(begin));
       case StageAction.RuntimeFiles(var files) ->
           NodeFiles.staging(routes, donors, fleet.host(files.donor()), host, files);
       case StageAction.Images(var images) ->
-          ImageCopy.staging(routes, fleet.host(images.donor()), host, images);
+          routes.inTurn(host, ImageCopy.staging(routes, fleet.host(images.donor()), host, images));
       case StageAction.Release(var release) -> new ReleaseSending(host, release, false);
       case StageAction.End end -> Work.of(_ -> new StagedHost(host).end(end));
       case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);
       case Action.LoadImages images ->
-          new ImageCopy(routes, fleet.host(images.donor()), host, images);
+          routes.inTurn(host, new ImageCopy(routes, fleet.host(images.donor()), host, images));
       case Action.Join join ->
           new JoinAfterCopies(
               routes,

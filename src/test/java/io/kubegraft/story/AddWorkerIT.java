@@ -178,7 +178,7 @@ class AddWorkerIT {
     assertThat(journal.getLast().path("event").asText()).isEqualTo("run-finished");
     assertThat(journal.getLast().path("outcome").asText()).isEqualTo("done");
     assertThat(journal.stream().filter(e -> e.path("event").asText().equals("step-done")))
-        .hasSize(8);
+        .hasSize(9);
     try (Stream<Path> files = Files.list(run)) {
       assertThat(files.map(LocalProgram::read))
           .allSatisfy(text ->
@@ -205,7 +205,7 @@ class AddWorkerIT {
 
     assertThat(again.exit()).as("%s", again).isEqualTo(4);
     assertThat(again.oneLine())
-        .contains("no longer fits", "no longer needed: k8s-node6: 8 steps")
+        .contains("no longer fits", "no longer needed: k8s-node6: 9 steps")
         .contains("kubegraft plan --inventory " + INVENTORY + " --out " + saved());
   }
 

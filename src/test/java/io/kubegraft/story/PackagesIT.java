@@ -50,7 +50,7 @@ class PackagesIT {
                 "-ec",
                 """
                 mkdir $D/.ssh; cp ~/.ssh/id_ed25519 ~/.ssh/known_hosts $D/.ssh/
-                sed '/ansible_host=/s/$/ ansible_user=root/' examples/2-add-worker.ini >$D/inventory.ini
+                { cat examples/2-add-worker.ini; echo '[all:vars]'; echo ansible_user=root; } >$D/inventory.ini
                 export GNUPGHOME=$D/gpg; mkdir -m 700 $GNUPGHOME
                 gpg --batch --passphrase '' --quick-generate-key ops future-default
                 gpg --armor --export >$D/ops.asc; gpgconf --kill gpg-agent
@@ -64,21 +64,13 @@ class PackagesIT {
   @Order(1)
   void theFirstThreeCommandsOfReadmeLeadToAPlan(Lab lab) {
     desk(lab, DESK, ".deb");
-    lab.must(
-        DESK,
-        "echo 'operator ALL=NOPASSWD: ALL' >/etc/sudoers.d/operator; rm "
-            + HOME
-            + "/.ssh/known_hosts");
+    lab.must(DESK, "echo 'operator ALL=NOPASSWD: ALL' >/etc/sudoers.d/operator");
     List<String> commands =
         LocalProgram.read(Path.of("README.md")).split("```\n")[1].lines().toList();
 
     assertThat(commands).hasSize(3);
     as(lab, DESK, commands.getFirst());
-    // On a terminal, and every question gets a yes.
-    as(
-        lab,
-        DESK,
-        "yes yes | head -n 4 | script -qec " + Shell.quote(commands.get(1)) + " /dev/null");
+    assertThat(as(lab, DESK, commands.get(1))).contains("k8s-node1");
     assertThat(as(lab, DESK, commands.getLast())).contains("1 worker to add");
     addsAWorker(lab, () -> as(lab, DESK, "kubegraft" + APPLY));
   }
@@ -244,7 +236,7 @@ class PackagesIT {
                         nobody
                             + "'kubegraft/kubegraft"
                             + APPLY
-                            + " --private-key $D/.ssh/id_ed25519 --ssh-common-args=-oUserKnownHostsFile=$D/.ssh/known_hosts'"))
+                            + " --private-key $D/.ssh/id_ed25519 -e ansible_ssh_common_args=-oUserKnownHostsFile=$D/.ssh/known_hosts'"))
                 .await()
                 .mustBeOk());
   }
@@ -278,6 +270,7 @@ class PackagesIT {
   }
 
   private static String as(Lab lab, String host, String script) {
-    return lab.must(host, "su - operator -c " + Shell.quote("set -e\n" + script));
+    // Not in the login shell, whose .bash_logout would change the exit code.
+    return lab.must(host, "su - operator -c " + Shell.quote("sh -ec " + Shell.quote(script)));
   }
 }

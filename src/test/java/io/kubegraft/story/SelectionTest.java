@@ -6,6 +6,7 @@ import io.kubegraft.story.Selection.Candidate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -95,14 +96,17 @@ class SelectionTest {
   /// A file that was moved must not take its story's turn away.
   @Test
   void everyAlternativeOfWhatAStoryCoversIsAFile() throws IOException {
-    try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
-      List<String> paths = files.map(Path::toString).toList();
-      for (Candidate story : Selection.stories()) {
-        for (String part : story.covers().split("\\|")) {
-          assertThat(paths)
-              .as("%s of %s", part, story.name())
-              .anyMatch(Pattern.compile(part).asPredicate());
-        }
+    List<String> paths = new ArrayList<>();
+    for (String top : List.of("src/main", "dist", "examples", "kubegraft", "pom.xml")) {
+      try (Stream<Path> files = Files.walk(Path.of(top))) {
+        files.map(Path::toString).forEach(paths::add);
+      }
+    }
+    for (Candidate story : Selection.stories()) {
+      for (String part : story.covers().split("\\|")) {
+        assertThat(paths)
+            .as("%s of %s", part, story.name())
+            .anyMatch(Pattern.compile(part).asPredicate());
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.copy;
 
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.node.CopyWays;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Action.CopyNodeFiles;
@@ -36,6 +37,10 @@ public final class CopyRoutes {
 
   private static final Duration LOOK = Duration.ofSeconds(30);
   private static final int SSHD_DEFAULT = 10;
+
+  /// The runtime, the other programs, images.
+  private static final int KINDS_OF_GOODS = 3;
+
   private static final String SESSIONS =
       """
       # read how many sessions sshd allows
@@ -53,6 +58,7 @@ public final class CopyRoutes {
   /// limit, and need a second port.
   private final Map<String, Semaphore> lines = new ConcurrentHashMap<>();
 
+  private final Map<String, Semaphore> turns = new ConcurrentHashMap<>();
   private final Semaphore here = new Semaphore(THROUGH_HERE, true);
 
   /// @param addresses by which other hosts reach a host, by its name; without one all that is for
@@ -176,7 +182,7 @@ public final class CopyRoutes {
   /// @param host has all of it now, and was looked at afterwards
   public void has(String goods, Host host) {
     // Its own steps go on meanwhile, and each copy that it sends takes one of its SSH sessions.
-    if (addresses.size() > 1 && sessions(host) > Sources.SERVED + 1) {
+    if (addresses.size() > 1 && sessions(host) >= KINDS_OF_GOODS * Sources.SERVED + 2) {
       sources.add(goods, host);
     }
   }
@@ -190,6 +196,15 @@ public final class CopyRoutes {
     } catch (InterruptedException e) {
       throw Copy.interrupted(e);
     }
+  }
+
+  /// For the steps that bring a host programs and images at the same time.
+  public Work inTurn(Host host, Work work) {
+    return new InTurn(
+        work,
+        () ->
+            turns.computeIfAbsent(
+                host.name(), _ -> new Semaphore(Math.max(1, sessions(host)), true)));
   }
 
   private static int sessions(Host host) {

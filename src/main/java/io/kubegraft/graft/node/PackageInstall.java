@@ -71,6 +71,7 @@ public final class PackageInstall implements Work {
     String script =
         Script.of("install packages", "graft/node/packages-install.sh")
             .with("deb", words("="))
+            .with("held", String.join(" ", action.held()))
             .with("rpm", words("-"))
             .with("names", String.join(" ", new TreeSet<>(action.packages().keySet())))
             .text();

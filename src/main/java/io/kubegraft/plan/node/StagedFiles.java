@@ -11,7 +11,7 @@ public final class StagedFiles {
           ".*/s?bin/(containerd(-[\\w-]+)?|ctr|runc|crun|crictl|crio(-status)?|conmon|pinns|runsc|youki)");
   private static final Pattern SETTINGS =
       Pattern.compile(
-          ".*/systemd/system/(containerd|crio)\\.service(\\.d/[^/]+\\.conf)?|/etc/crictl\\.yaml|/etc/containerd/cri-base\\.json|/etc/crio/.*\\.conf|.*\\.toml|.*/(certs\\.d|ca-certificates|anchors)/.*\\.(crt|pem)");
+          ".*/systemd/system/(containerd|crio)\\.service(\\.d/[^/]+\\.conf)?|/etc/crictl\\.yaml|/etc/containerd/cri-[\\w-]+\\.json|/etc/crio/.*\\.conf|.*\\.toml|.*/(certs\\.d|ca-certificates|anchors)/.*\\.(crt|pem)");
 
   /// A line of TOML or of a unit that sets one, with all further lines of its value.
   private static final Pattern CREDENTIAL =
@@ -26,6 +26,9 @@ public final class StagedFiles {
   private static final Pattern VARIABLES =
       Pattern.compile(
           "(?im)^\\h*Environment\\h*=(?!(?:\\h*[\"']?\\w+_proxy=[^@\\s\\\\]*+)+\\h*$)(?:.*\\\\\\R)*.*\\R?");
+
+  /// Settings that somebody has switched off.
+  private static final Pattern COMMENTED = Pattern.compile("(?m)^\\h*[#;].*=.*\\R?");
 
   private static final Pattern LOGIN = Pattern.compile("://[^/\\s\"]*@");
 
@@ -42,7 +45,7 @@ public final class StagedFiles {
 
   public static String withoutCredentials(String text) {
     String rest = text.contains("PRIVATE KEY") ? "" : text;
-    for (Pattern secret : List.of(HEADERS, VARIABLES, CREDENTIAL)) {
+    for (Pattern secret : List.of(HEADERS, VARIABLES, CREDENTIAL, COMMENTED)) {
       rest = secret.matcher(rest).replaceAll("");
     }
     // Such a file is not staged, and the unit shall start without it.

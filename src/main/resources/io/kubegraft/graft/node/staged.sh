@@ -27,6 +27,11 @@ drop() {
   done
 }
 
+runtime_files() {
+  find /etc/containerd /etc/systemd/system/containerd.service* /usr/bin/containerd /usr/local/bin/containerd -type f \
+    -exec cksum {} + 2>/dev/null | sort
+}
+
 # Of a host that never joined. A containerd that the host had before stays, and so does one that somebody else uses by now.
 take_away() {
   # A package has started it.

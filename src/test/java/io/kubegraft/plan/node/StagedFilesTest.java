@@ -34,6 +34,8 @@ class StagedFilesTest {
         "Environment=\"HTTP_PROXY=bob:hunter2@proxy:3128\"",
         "Environment=NO_PROXY=a \\\n TEAM=hunter2",
         "header = { Cookie = \"hunter2\" }",
+        "#Environment=HTTP_PROXY=bob:hunter2@proxy",
+        "  # X-Any = \"hunter2\"",
         "header.Cookie = \"hunter2\"",
         "Environment=\"AWS_SECRET_ACCESS_KEY=hunter2\""
       })
