@@ -78,7 +78,9 @@ public record StagedHost(Host host) {
 
   /// From now on its files are a node's.
   void forget() {
-    host.must(script("forget what was staged").then("rm -f \"$mark\" \"$files\" \"$had\""), LIMIT);
+    host.must(
+        script("forget what was staged").then("rm -f \"$mark\" \"$files\" \"$had\" \"$sums\""),
+        LIMIT);
   }
 
   /// The record goes last, so a run that is cut off can be repeated.
@@ -89,20 +91,13 @@ public record StagedHost(Host host) {
           host.name() + ": nothing was removed: it is no longer only staged",
           Next.apply());
     }
-    String runtime = runtimeFiles();
+
     String stays = host.must(script("delete what was staged").then("take_away"), LIMIT).strip();
     new Brought(host).giveBack();
     WrittenSettings.takeBack(host);
-    host.must("systemctl daemon-reload", LIMIT);
-    if (!runtime.equals(runtimeFiles())) {
-      host.must("! systemctl is-active --quiet containerd || systemctl restart containerd", LIMIT);
-    }
+    host.must(script("let containerd read its own files").then("reload"), LIMIT);
     forget();
     return "removed; packages stay" + (stays.isEmpty() ? "" : "; " + stays);
-  }
-
-  private String runtimeFiles() {
-    return host.must(script("read the runtime's files").then("runtime_files"), LIMIT);
   }
 
   private static Script script(String title) {

@@ -27,8 +27,9 @@ public final class StagedFiles {
       Pattern.compile(
           "(?im)^\\h*Environment\\h*=(?!(?:\\h*[\"']?\\w+_proxy=[^@\\s\\\\]*+)+\\h*$)(?:.*\\\\\\R)*.*\\R?");
 
-  /// Settings that somebody has switched off.
-  private static final Pattern COMMENTED = Pattern.compile("(?m)^\\h*[#;].*=.*\\R?");
+  /// Settings that somebody has switched off, and notes about credentials.
+  private static final Pattern COMMENTED =
+      Pattern.compile("(?im)^\\h*[#;](?:.*(?:=|passw|token|secret)|\\h*[\"']).*\\R?");
 
   private static final Pattern LOGIN = Pattern.compile("://[^/\\s\"]*@");
 

@@ -4,6 +4,8 @@
 set -eu
 # Is there if the host had a containerd of its own.
 had=$mark-had-containerd
+# Of containerd's files, when take_away first began.
+sums=$mark-runtime
 
 # put_mark VERSION begun|complete
 put_mark() {
@@ -34,6 +36,7 @@ runtime_files() {
 
 # Of a host that never joined. A containerd that the host had before stays, and so does one that somebody else uses by now.
 take_away() {
+  [ -e "$sums" ] || runtime_files >"$sums"
   # A package has started it.
   systemctl disable --now kubelet.service 2>/dev/null || :
   if [ ! -e "$had" ] && systemctl start containerd.service 2>/dev/null; then
@@ -46,4 +49,9 @@ take_away() {
     echo 'the container runtime stays: others may use it'
   fi
   grep -vE "$stays" "$files" | while IFS= read -r f; do drop "$f"; done
+}
+
+reload() {
+  systemctl daemon-reload
+  [ "$(runtime_files)" = "$(cat "$sums")" ] || ! systemctl is-active --quiet containerd || systemctl restart containerd
 }

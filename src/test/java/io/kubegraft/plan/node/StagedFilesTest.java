@@ -36,6 +36,8 @@ class StagedFilesTest {
         "header = { Cookie = \"hunter2\" }",
         "#Environment=HTTP_PROXY=bob:hunter2@proxy",
         "  # X-Any = \"hunter2\"",
+        "# Password: hunter2",
+        "# x-custom = [\n#   \"hunter2\",\n# ]",
         "header.Cookie = \"hunter2\"",
         "Environment=\"AWS_SECRET_ACCESS_KEY=hunter2\""
       })
