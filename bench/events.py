@@ -1,6 +1,5 @@
-"""Figures of runs, for bench/story and bench/many. OUTPUT is what `apply -o json` prints, or events.jsonl.
+"""Figures of runs, for bench/story. OUTPUT is what `apply -o json` prints, or events.jsonl.
 
-events.py steps OUTPUT HOST: `kind=seconds` of each step of a host.
 events.py run NUMBER SECONDS KILOBYTES OUTPUT FIGURES: prints one run of bench/story, and adds a line to FIGURES.
 events.py all FIGURES: medians and 95th percentiles.
 """
@@ -91,11 +90,6 @@ def every(figures):
 
 
 match sys.argv[1:]:
-    case "steps", output, host:
-        *_, proof = documents(output)
-        for step in proof["steps"]:
-            if step["id"].endswith("/" + host):
-                print(f"{step['id'].split('/')[0]}={step['tookMillis'] / 1000}")
     case "run", *words:
         run(*words)
     case "all", file:

@@ -5,6 +5,7 @@ By itself: python3 bench/meter.py ./kubegraft apply --yes -i examples/2-add-work
 import json
 import os
 import select
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,6 +20,15 @@ HOSTS = [f"k8s-node{n}" for n in range(1, 7)]
 SAMPLE = 0.1
 # Processors that all together may use while nobody counts as working: a cluster at rest takes some, too.
 AT_REST = 0.5
+
+
+def run(*command, **options):
+    """Of what is not measured."""
+    words = list(map(str, command))
+    ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, **options)
+    if ended.returncode:
+        sys.exit(f"{ended.stdout}{ended.stderr}failed: {' '.join(words)}")
+    return ended.stdout.strip()
 
 
 def host_seconds(host):
@@ -54,7 +64,7 @@ class Run:
     hosts: dict
     rests: list
     events: list
-    output: str
+    clients: list
 
     @property
     def seconds(self):
@@ -62,6 +72,19 @@ class Run:
 
     def idle(self, begin, end):
         return sum(max(0, min(end, until) - max(begin, since)) for since, until in self.rests)
+
+    def figures(self):
+        asked = [client[kind] for client in self.clients for kind in ("reads", "writes")]
+        return {
+            "seconds": self.seconds,
+            "idle": self.idle(self.begin, self.end),
+            "own": self.processor,
+            "hosts": sum(self.hosts.values()),
+            "megabytes": self.megabytes,
+            # The unknown ones have reached no server.
+            "requests": sum(kind["requests"] - kind.get("unknown", 0) for kind in asked),
+            "failures": sum(kind["failures"] for kind in asked),
+        }
 
     def chain(self):
         """(name, begin, end), from the last step back to the first: each time the step that was waited for longest."""
@@ -73,8 +96,8 @@ class Run:
         step = max(ended, key=ended.get)
         links = [("the proof", ended[step], self.end)]
         while step:
-            links.append((step, began[step], ended[step]))
-            before = max(after[step], key=ended.get, default=None)
+            links.append((step, began.setdefault(step, ended[step]), ended[step]))
+            before = max(ended.keys() & after[step], key=ended.get, default=None)
             if not before:
                 links.append(("the plan", self.begin, began[step]))
             elif began[step] - ended[before] > SAMPLE:
@@ -94,13 +117,13 @@ class Run:
         return "\n".join(lines)
 
 
-def measure(*command, codes=(0,)):
-    """A command that ends with another exit code ends the bench: a failure has no figure."""
-    with tempfile.TemporaryDirectory() as state, tempfile.TemporaryFile("w+") as said:
+def measure(*command, state=None):
+    """A command that fails ends the bench: a failure has no figure. Its run folder stays only in a `state` that is given."""
+    with tempfile.TemporaryDirectory() as empty, tempfile.TemporaryFile("w+") as said:
         # The clock starts inside the lab: entering it is no part of the command.
         process = subprocess.Popen(
             [LAB, "in", "--", "sh", "-c", 'echo; exec "$@" >&2', "sh", *map(str, command)],
-            env={**os.environ, "XDG_STATE_HOME": state, "KUBEGRAFT_NO_BUILD": "1"},
+            env={**os.environ, "XDG_STATE_HOME": empty, "KUBEGRAFT_NO_BUILD": "1"},
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=said,
@@ -132,11 +155,15 @@ def measure(*command, codes=(0,)):
         process.returncode = os.waitstatus_to_exitcode(status)
         said.seek(0)
         output = said.read()
-        if process.returncode not in codes:
+        if process.returncode:
             sys.exit(f"{output}\nexit code {process.returncode}: {' '.join(map(str, command))}")
-        journals = Path(state).glob("kubegraft/runs/*/events.jsonl")
+        journals = Path(empty).glob("kubegraft/runs/*/events.jsonl")
         events = [json.loads(line) for journal in journals for line in journal.read_text().splitlines()]
-        return Run(begin, now, own - entering, usage.ru_maxrss / 1024, hosts, rests, events, output)
+        proofs = [json.loads(proof.read_text()) for proof in Path(empty).glob("kubegraft/runs/*/proof.json")]
+        clients = [client for proof in proofs for client in proof.get("felt", {}).get("clients", [])]
+        if state:
+            shutil.copytree(empty, state, dirs_exist_ok=True)
+        return Run(begin, now, own - entering, usage.ru_maxrss / 1024, hosts, rests, events, clients)
 
 
 if __name__ == "__main__":

@@ -4,17 +4,25 @@ import io.kubegraft.cluster.Installed;
 import io.kubegraft.run.Forecast;
 import io.kubegraft.run.PastTimes;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/// How long an upgrade of many workers takes, for bench/upgrade: kubegraft's own plan, played with
+/// How long an upgrade of many workers takes, for bench/figures: kubegraft's own plan, played with
 /// the times that such steps took in real runs.
 public final class ManyUpgraded {
   private ManyUpgraded() {}
 
   /// @param args the folder of runs, then pairs such as `100/10`: workers, and how many at once
   public static void main(String[] args) {
-    PastTimes past = PastTimes.in(Path.of(args[0]));
+    Map<String, Duration> times = new HashMap<>(PastTimes.in(Path.of(args[0])).byKind());
+    // The runs were staged, so these had nothing to do.
+    List.of("release", "programs", "images")
+        .forEach(kind -> times.putIfAbsent(kind, Duration.ZERO));
+    PastTimes past = new PastTimes(times, 1);
     for (int i = 1; i < args.length; i++) {
       String[] numbers = args[i].split("/", 2);
       UpgradeWorld world =

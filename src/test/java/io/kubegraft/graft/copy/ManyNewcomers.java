@@ -6,15 +6,16 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Host;
 import io.kubegraft.run.Lanes;
+import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.Runner;
 import io.kubegraft.view.Samples;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// How long many new workers take at once, for bench/many: kubegraft's own order of steps, its
+/// How long many new workers take at once, for bench/figures: kubegraft's own order of steps, its
 /// limits and its choice of sources, with steps that only last as long as they were measured. A
 /// copy takes longer where the network does. Time runs twenty times as fast.
 public final class ManyNewcomers {
@@ -32,19 +33,18 @@ public final class ManyNewcomers {
     this.bytesPerSecond = bytesPerSecond;
   }
 
-  /// @param args the network cards' Mbit/s, numbers of hosts with commas between them, and
-  ///   `kind=seconds` for each kind of step
+  /// @param args the network cards' Mbit/s, numbers of hosts with commas between them, and the
+  ///   folder of runs that have added one worker
   public static void main(String[] args) {
     double half = Double.parseDouble(args[0]) * 1e6 / 8 / 2;
     Map<String, Double> seconds =
-        Arrays.stream(args)
-            .skip(2)
-            .map(arg -> arg.split("=", 2))
-            .collect(Collectors.toMap(pair -> pair[0], pair -> Double.valueOf(pair[1])));
-    double one = new ManyNewcomers(seconds, half).take(1);
+        PastTimes.in(Path.of(args[2])).byKind().entrySet().stream()
+            .collect(
+                Collectors.toMap(Map.Entry::getKey, kind -> kind.getValue().toMillis() / 1000.0));
+
     for (String hosts : args[1].split(",")) {
       double took = new ManyNewcomers(seconds, half).take(Integer.parseInt(hosts));
-      System.out.printf("%5s new workers: %5.0f s, %.1f times one%n", hosts, took, took / one);
+      System.out.printf("%s new: %.0f s%n", hosts, took);
     }
   }
 

@@ -134,7 +134,7 @@ final class ModelProbes implements Probes {
     return "closed from " + from.party().name() + " to " + to.party().name();
   }
 
-  /// For `bench/verify`: seconds for so many nodes, with these times in milliseconds for the start
+  /// For `bench/figures`: seconds for so many nodes, with these times in milliseconds for the start
   /// of a pod and for one script on a host.
   public static void main(String[] args) {
     ModelProbes cluster = new ModelProbes(Integer.parseInt(args[0]));

@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/// For `bench/certificates`: the survey and its list for many workers. Each host only waits, and
-/// then gives the answer that the real script has given once.
+/// For `bench/figures`: the survey and its list for many workers. Each host only waits, and then
+/// gives the answer that the real script has given once.
 record ManyCertificates(String answer, Duration takes) implements Fleet {
 
   /// As `--forks`.

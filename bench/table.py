@@ -1,0 +1,117 @@
+"""The samples of bench/figures as the tables of docs/tested.md and of both READMEs."""
+import os
+import re
+import sys
+from pathlib import Path
+from statistics import median
+
+# Its words; the row that it is compared with, and the words for that one.
+ROWS = {
+    "help": ("`--help`", "help-before", "before"),
+    "plan": ("`plan` of one worker", "plan-before", "before"),
+    "status": ("`status` of three nodes", "status-before", "before"),
+    "worker": ("a blank host becomes a worker, with its trial", "worker-before", "before"),
+    "worker-stage": ("its `--stage`",),
+    "worker-staged": ("the worker, when staged", "worker-before", "before"),
+    "workers": ("three blank workers at once", "worker", "one"),
+    "remove": ("an idle worker removed", "remove-by-hand", "kubectl and `kubeadm reset`"),
+    "growth": ("two control planes, two etcd members and a worker", "growth-before", "before"),
+    "growth-stage": ("their `--stage`",),
+    "growth-staged": ("the same, when staged", "growth-before", "before"),
+    "shrink": ("those control planes and members removed",),
+    "upgrade-stage": ("`upgrade --stage` of six hosts, 1.35 to 1.36",),
+    "upgrade-staged": ("that upgrade, when staged", "upgrade-before", "before"),
+    "verify": ("`verify` of six nodes",),
+    "certs": ("`certs` of six hosts", "certs-by-hand", "`kubeadm certs check-expiration` on three"),
+    "renew": ("`certs renew`",),
+    "rotate": ("`certs rotate ca`",),
+    "rotate-finish": ("its `--finish`",),
+    "reboot": ("`reboot --at-once 2` of six hosts",),
+    "backup-200": ("`backup` of 200 MB", "snapshot-200", "`etcdctl snapshot save`"),
+    "backup-2000": ("`backup` of 2 GB", "snapshot-2000", "`etcdctl snapshot save`"),
+    "restore": ("`restore` of 200 MB on three members",),
+    "defrag": ("`defrag` of 2 GB", "defrag-by-hand", "`etcdctl defrag --cluster` right after it"),
+}
+CROWDS = {
+    "plan-1000": "`plan` of one worker, among 1,000 made-up nodes and 20,000 pods in the real API server",
+    "status-1000": "`status` there",
+    "plan-5000": "`plan` among 5,000 nodes and 150,000 pods",
+    "status-5000": "`status` there",
+}
+PLAYS = {
+    "forks-20": "`apply` on network cards of 1 Gbit/s, without its plan",
+    "forks-100": "the same with `--forks 100`",
+    "many-upgraded": "one minor version, when staged",
+    "many-trials": "`verify`, where a pod starts in 3 s and a script takes 0.5 s",
+    "many-certificates": "`certs`, where a host answers in 1 s",
+}
+# The rows of README's table, in their order: at once, and when staged.
+HEADLINES = [("plan", None), ("worker", "worker-staged"), ("growth", "growth-staged")]
+
+
+def number(value):
+    return f"{value:.{2 if 0 < value < 1 else 1 if 0 < value < 30 else 0}f}"
+
+
+def markdown(head, rows):
+    return "".join("| " + " | ".join(cells) + " |\n" for cells in (head, ["---"] * len(head), *rows))
+
+
+def rewrite(page, pattern, change):
+    text, found = re.subn(pattern, change, Path(page).read_text(), flags=re.M)
+    if found != 1:
+        sys.exit(f"{page} has no table of figures")
+    Path(page).write_text(text)
+
+
+class Table:
+    def __init__(self, samples, now, before):
+        self.samples = samples
+        self.title = f"Measured at commit {now}, on {os.cpu_count()} cores. *Before* is {before}, never staged.\n\n"
+
+    def values(self, row, figure="row"):
+        return [sample[figure] for sample in self.samples if sample["row"] == row]
+
+    def middle(self, row, figure="seconds"):
+        return median(self.values(row, figure))
+
+    def cells(self, row, words, other=None, called=None):
+        def ratio(figure):
+            return number(self.middle(row, figure) / self.middle(other, figure))
+
+        seconds, requests = self.values(row, "seconds"), sum(self.values(row, "requests"))
+        return [
+            words,
+            str(len(seconds)),
+            number(median(seconds)) + (f" ({number(min(seconds))} to {number(max(seconds))})" if seconds[1:] else ""),
+            f"{ratio('seconds')} × {called}" if self.values(other) else "",
+            number(self.middle(row, "idle")),
+            number(self.middle(row, "own")) + (f" ({ratio('own')} ×)" if called == "before" else ""),
+            number(self.middle(row, "hosts")),
+            number(self.middle(row, "megabytes")),
+            f"{sum(self.values(row, 'failures'))} of {requests:,}" if requests else "",
+        ]
+
+    def measured(self):
+        head = ["what", "runs", "seconds", "ratio", "idle, s", "processor: kubegraft, s", "processor: hosts, s", "memory, MB", "requests failed"]
+        return self.title + markdown(head, (self.cells(row, *rest) for row, rest in ROWS.items() if self.values(row)))
+
+    def simulated(self):
+        def result(row):
+            return self.values(row, "said")[-1] if row in PLAYS else f"{number(self.middle(row))} s, {self.middle(row, 'megabytes'):.0f} MB"
+
+        return markdown(["simulated", "result"], ([words, result(row)] for row, words in (CROWDS | PLAYS).items() if self.values(row)))
+
+    def write(self):
+        def headlines(found):
+            return "".join(
+                f"|{line.split('|')[1]}| " + " | ".join(f"{self.middle(row):.0f}" if row else "" for row in rows) + " |\n"
+                for line, rows in zip(found[0].splitlines(), HEADLINES, strict=True)
+            )
+
+        if not all(map(self.values, ROWS | CROWDS | PLAYS)):
+            sys.exit("nothing was written: each part needs one round at least")
+        rewrite("docs/tested.md", r"^Measured at commit .*\n\n(\|.*\n)+", lambda _: self.measured())
+        rewrite("docs/tested.md", r"^\| simulated \|.*\n(\|.*\n)+", lambda _: self.simulated())
+        for page in ("README.md", "README.ru.md"):
+            rewrite(page, r"^\| `plan` \|.*\n(\|.*\n)+", headlines)
