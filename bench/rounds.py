@@ -4,7 +4,7 @@ import sys
 import time
 from pathlib import Path
 
-from meter import LAB, host_seconds, measure, run
+from meter import AT_REST, HOSTS, LAB, host_seconds, measure, run
 
 ONE = ["-i", "examples/2-add-worker.ini"]
 SIX = ["-i", "examples/4-add-etcd.ini"]
@@ -25,6 +25,16 @@ def on(node, script):
 
 def java():
     return run("bash", "-c", ". dist/start && java_25 java") + "/bin/java"
+
+
+def await_rest():
+    """A cluster that has just booted, or got many objects, answers late."""
+    for _ in range(300):
+        before = sum(map(host_seconds, HOSTS))
+        time.sleep(2)
+        if sum(map(host_seconds, HOSTS)) - before < 2 * AT_REST:
+            return
+    sys.exit("the lab has not come to rest in ten minutes")
 
 
 class Round:
@@ -51,6 +61,7 @@ class Round:
 
     def add(self, row, inventory, **options):
         run(LAB, "reset")
+        await_rest()
         self.time(row, "apply", "--yes", *inventory, **options)
 
     def add_staged(self, row, inventory):
@@ -64,6 +75,7 @@ class Round:
         self.add_staged("worker", ONE)
         self.time("remove", "remove", "k8s-node6", "--yes", *ONE)
         run(LAB, "reset", "k8s-node6")
+        await_rest()
         for row, words in (("status", ["status", *ONE]), ("help", ["--help"]), ("plan", ["plan", *ONE])):
             self.time(row + "-before", *words)
             self.time(row, *words)
@@ -136,22 +148,12 @@ class Round:
             (self.work / f"{here}.pem").write_text(on(1, f"cat /etc/ssl/etcd/ssl/{there}.pem"))
         for nodes, made, pods in ((1000, 0, 20_000), (5000, 20_000, 150_000)):
             run(LAB, "in", "--", java(), "bench/Crowd.java", "http://10.200.70.11:8009", "https://10.200.70.11:2379", self.work, nodes, made, pods)
-            self.await_rest()
+            await_rest()
             # Names and addresses as in Crowd.java.
             inventory = self.with_workers({f"w{i:05}": f"10.100.{100 + i // 100}.{100 + i % 100}" for i in range(nodes)})
             for _ in range(3):
                 for command in ("plan", "status"):
                     self.time(f"{command}-{nodes}", command, *inventory)
-
-    @staticmethod
-    def await_rest():
-        """The API server works off what came from etcd; meanwhile it answers late."""
-        for _ in range(120):
-            before = host_seconds("k8s-node1")
-            time.sleep(5)
-            if host_seconds("k8s-node1") - before < 1.5:
-                return
-        sys.exit("the API server has not come to rest in ten minutes")
 
     def simulated(self):
         def play(row, main, *words, options=()):

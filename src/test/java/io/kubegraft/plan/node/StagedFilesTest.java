@@ -37,7 +37,7 @@ class StagedFilesTest {
         "#Environment=HTTP_PROXY=bob:hunter2@proxy",
         "  # X-Any = \"hunter2\"",
         "# Password: hunter2",
-        "# x-custom = [\n#   \"hunter2\",\n# ]",
+        "# x-custom = [\n#   \"hunter2\"]",
         "header.Cookie = \"hunter2\"",
         "Environment=\"AWS_SECRET_ACCESS_KEY=hunter2\""
       })
