@@ -92,7 +92,8 @@ class Round:
     def upgrade(self):
         """It needs grown clusters, so it is a round of the growth, too."""
         run(LAB, "release", "1.36", self.work)
-        words = ["upgrade", "--to", "1.36", "--programs", self.work, "--yes", *SIX]
+        # 6f2b0b83 wants another CoreDNS than the lab's release has.
+        words = ["upgrade", "--to", "1.36", "--keep", "coredns", "--programs", self.work, "--yes", *SIX]
 
         def first(row, *more):
             run(LAB, "images")

@@ -19,7 +19,7 @@ ROWS = {
     "growth-stage": ("their `--stage`",),
     "growth-staged": ("the same, when staged", "growth-before", "before"),
     "shrink": ("those control planes and members removed",),
-    "upgrade-stage": ("`upgrade --stage` of six hosts, 1.35 to 1.36",),
+    "upgrade-stage": ("`upgrade --stage` of six hosts, 1.35 to 1.36, without CoreDNS",),
     "upgrade-staged": ("that upgrade, when staged", "upgrade-before", "before"),
     "verify": ("`verify` of six nodes",),
     "certs": ("`certs` of six hosts", "certs-by-hand", "`kubeadm certs check-expiration` on three"),
