@@ -167,10 +167,11 @@ class PackagesIT {
         """
         [ "$(id -u)" = 1000 ]
         curl --version
-        SSH_KEY=/work/.ssh/id_ed25519 KNOWN_HOSTS=/work/.ssh/known_hosts
+        mounted=$PWD
+        SSH_KEY=$mounted/.ssh/id_ed25519 KNOWN_HOSTS=$mounted/.ssh/known_hosts
         curl() {
-          at=/work/$(echo "$6" | tr / _)
-          case $4 in --data-urlencode) cp "${5#*@}" /work/comment ;; --upload-file) cp "$5" "$at" ;; -o) cp "$at" "$5" ;; esac
+          at=$mounted/$(echo "$6" | tr / _)
+          case $4 in --data-urlencode) cp "${5#*@}" $mounted/comment ;; --upload-file) cp "$5" "$at" ;; -o) cp "$at" "$5" ;; esac
         }
         """;
     JsonNode pipeline = pipeline("gitlab-ci.yml");
@@ -184,8 +185,8 @@ class PackagesIT {
                     run.formatted("")
                         + "sh -ec "
                         + Shell.quote(
-                            checkout(name)
-                                + runner
+                            runner
+                                + checkout(name)
                                 + lines(pipeline.at("/default/before_script"))
                                 + lines(job.path("script"))))));
 
