@@ -34,7 +34,9 @@ public final class ManyUpgraded {
       for (String host : world.kubelets.keySet()) {
         world.setup(host).runc = new Installed("1.4.3", Optional.empty());
       }
-      world.atOnce = Integer.parseInt(numbers[1]);
+      // The bench keeps CoreDNS.
+world.dns = Optional.empty();
+world.atOnce = Integer.parseInt(numbers[1]);
       System.out.printf(
           "%5s workers, %s at once: %d min%n",
           numbers[0],
