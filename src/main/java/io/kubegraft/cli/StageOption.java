@@ -2,7 +2,6 @@ package io.kubegraft.cli;
 
 import io.kubegraft.operation.stage.Stage;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Operator;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.Operation;
 import picocli.CommandLine.Option;
@@ -23,10 +22,7 @@ final class StageOption {
     if (!wanted) {
       return whole;
     }
-    Operator operator = command.operator();
-    return new Stage<>(
-        whole,
-        Next.here(
-            Next.apply().inWords(operator.changingBy(operator.change().replace(" --stage", "")))));
+
+    return new Stage<>(whole, Next.here(Next.apply().inWords(command.operator().afterStaging())));
   }
 }

@@ -87,6 +87,11 @@ public record Operator(
     return new Operator(hosts, controlPlane, options, limit, command);
   }
 
+  /// The same operator, in the run that follows `--stage`.
+  public Operator afterStaging() {
+    return changingBy(change.replace(STAGE, ""));
+  }
+
   /// Where there is no inventory, or it could not be read.
   public static Operator unknown() {
     return UNKNOWN;
@@ -160,10 +165,12 @@ public record Operator(
 
   private String kubegraft(String command, Optional<String> limited) {
     // Who only stages is never advised to let a host join.
+    // `plan` shows what apply would do, so it is staged only where that is.
+    String verbs = (change.startsWith(APPLY) ? "plan|" : "") + "apply|replace|upgrade";
     boolean stages =
         change.contains(STAGE)
             && !command.contains(STAGE)
-            && command.matches("(plan|apply|replace|upgrade)\\b.*");
+            && command.matches("(" + verbs + ")\\b.*");
     return "kubegraft "
         + command
         + (stages ? STAGE : "")

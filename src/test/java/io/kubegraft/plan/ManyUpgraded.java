@@ -35,8 +35,8 @@ public final class ManyUpgraded {
         world.setup(host).runc = new Installed("1.4.3", Optional.empty());
       }
       // The bench keeps CoreDNS.
-world.dns = Optional.empty();
-world.atOnce = Integer.parseInt(numbers[1]);
+      world.dns = Optional.empty();
+      world.atOnce = Integer.parseInt(numbers[1]);
       System.out.printf(
           "%5s workers, %s at once: %d min%n",
           numbers[0],

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
@@ -355,6 +356,19 @@ class UpgradeTest {
     world.setup("cp-3").freeKib = 100_000;
 
     assertRefused(world.plan("1.36"), "less than 1024 MB are free in /var/lib on cp-3");
+  }
+
+  @Test
+  void anUnfinishedJoinLeadsToApplyAndNotToTheSameUpgradeAgain() {
+    world.setup("w-3").taints = List.of(Grafting.TAINT);
+
+    Next next = world.plan("1.36").refusals().getFirst().next();
+
+    for (String asked : List.of("upgrade --to 1.36", "upgrade --to 1.36 --stage")) {
+      assertThat(
+              next.inWords(new Operator(Map.of(), Optional.empty(), "", Optional.of("w-1"), asked)))
+          .isEqualTo("kubegraft plan   # shows how apply finishes it");
+    }
   }
 
   @Test

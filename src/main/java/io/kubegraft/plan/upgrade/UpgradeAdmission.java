@@ -108,7 +108,7 @@ final class UpgradeAdmission {
                 Code.COMPONENTS_DIFFER,
                 "an upgrade creates the API servers anew from ConfigMap kubeadm-config, which is out of date:\n"
                     + what,
-                Next.kubegraft("plan").as("shows how apply puts that right")));
+                Next.planWithoutLimit().as("shows how apply puts that right")));
   }
 
   private Optional<Refusal> unfinished() {
@@ -119,7 +119,7 @@ final class UpgradeAdmission {
             new Refusal(
                 Code.UPGRADE_REFUSED,
                 "the last change of this cluster is not finished: " + String.join("; ", unfinished),
-                Next.kubegraft("apply")));
+                Next.planWithoutLimit().as("shows how apply finishes it")));
   }
 
   private static Refusal otherRuntime(Node node) {
