@@ -59,6 +59,7 @@ public final class CopyRoutes {
   private final Map<String, Semaphore> lines = new ConcurrentHashMap<>();
 
   private final Map<String, Semaphore> turns = new ConcurrentHashMap<>();
+  private final Map<String, Integer> sessions = new ConcurrentHashMap<>();
   private final Semaphore here = new Semaphore(THROUGH_HERE, true);
 
   /// @param addresses by which other hosts reach a host, by its name; without one all that is for
@@ -202,14 +203,21 @@ public final class CopyRoutes {
   public Work inTurn(Host host, Work work) {
     return new InTurn(
         work,
-        () ->
-            turns.computeIfAbsent(
-                host.name(), _ -> new Semaphore(Math.max(1, sessions(host)), true)));
+        () -> {
+          Semaphore first = new Semaphore(Math.max(1, sessions(host)), true);
+          return turns.computeIfAbsent(host.name(), _ -> first);
+        });
   }
 
-  private static int sessions(Host host) {
-    String allowed = host.run(SESSIONS, LOOK).stdout().strip();
-    return allowed.matches("\\d{1,9}") ? Integer.parseInt(allowed) : SSHD_DEFAULT;
+  private int sessions(Host host) {
+    // Not in computeIfAbsent, where other hosts would wait for this one's answer.
+    Integer known = sessions.get(host.name());
+    if (known == null) {
+      String allowed = host.run(SESSIONS, LOOK).stdout().strip();
+      known = allowed.matches("\\d{1,9}") ? Integer.parseInt(allowed) : SSHD_DEFAULT;
+      sessions.put(host.name(), known);
+    }
+    return known;
   }
 
   /// The same for what one host alone gets. It waits for no other copy.

@@ -125,19 +125,20 @@ final class Brought {
   /// certificates goes, too, also from a host that has no record. The record stays until the host
   /// is clean: it tells a second try which files are the host's own.
   void takeAway() {
+    restore("drop_kubesprays\n");
+  }
+
+  private void restore(String then) {
     host.must(
-        script("remove the site's files")
-            + "open_record\nrestore_files\nrestore_hosts\ndrop_kubesprays\n",
+        script("remove the site's files") + "open_record\nrestore_files\nrestore_hosts\n" + then,
         LIMIT);
     reload(TrustedCas::rebuild);
   }
 
-  /// The same for a host that was only staged, on which nothing is Kubespray's. The record begins
-  /// anew.
+  /// As [#takeAway], for a host that was only staged, on which nothing is Kubespray's. The record
+  /// begins anew.
   void giveBack() {
-    host.must(
-        script("remove the site's files") + "open_record\nrestore_files\nrestore_hosts\n", LIMIT);
-    reload(TrustedCas::rebuild);
+    restore("");
     host.must(script("forget the site's files") + "rm -r \"$record\"\n", LIMIT);
   }
 
