@@ -5,7 +5,8 @@ events.py all FIGURES: medians and 95th percentiles.
 """
 import json
 import sys
-from datetime import datetime
+
+from meter import moment
 
 
 def documents(path):
@@ -17,19 +18,15 @@ def documents(path):
             at += 1
 
 
-def time(event):
-    return datetime.fromisoformat(event["at"].replace("Z", "+00:00")).timestamp()
-
-
 def join(events, host):
     """Seconds of `kubeadm join` alone."""
     step = "join/" + host
     begin = next(
-        time(e)
+        moment(e)
         for e in events
         if e["event"] == "step-progress" and e.get("step") == step and e.get("text") == "kubeadm join"
     )
-    return min(time(e) for e in events if e.get("step") == step and time(e) > begin) - begin
+    return min(moment(e) for e in events if e.get("step") == step and moment(e) > begin) - begin
 
 
 def stall(kind):
