@@ -79,16 +79,45 @@ class CutOffRunsIT {
     String inventory = LabInventories.write(folder, "k8s-node6").toString();
     Kubegraft kubegraft = new Kubegraft(lab, state);
     LocalProgram.Running first = kubegraft.start("apply", "--yes", "-i", inventory);
-    kubegraft.awaitEvent(first, "step-progress", "files", "programs");
+    kubegraft.awaitEvent(first, "step-started", "prepare", "");
 
-    LocalProgram.Ended second =
-        new Kubegraft(lab, other).run("apply", "--yes", "--break-lock", "-i", inventory);
+    first.signal("STOP");
+    Kubegraft elsewhere = new Kubegraft(lab, other);
+    LocalProgram.Running breaking =
+        elsewhere.start("apply", "--yes", "--break-lock", "-i", inventory);
+    try {
+      elsewhere.awaitEvent(breaking, "step-started", "prepare", "");
+    } finally {
+      first.signal("CONT");
+    }
 
+    LocalProgram.Ended second = breaking.await();
     LocalProgram.Ended stopped = first.await();
     assertThat(stopped.exit()).as("%s", stopped).isEqualTo(6);
     assertThat(stopped.oneLine()).contains("another run has taken over the cluster's lock");
     assertThat(second.exit()).as("%s", second).isEqualTo(0);
     assertThat(second.oneLine()).contains("The cluster is locked by ", ", last seen ");
+    lab.assertInService("k8s-node6");
+  }
+
+  @Test
+  void whoBreaksTheLockDuringACopyIsToldToTryAgainAfterIt(Lab lab, @TempDir Path other) {
+    lab.blank("k8s-node6");
+    String inventory = LabInventories.write(folder, "k8s-node6").toString();
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    Kubegraft elsewhere = new Kubegraft(lab, other);
+    LocalProgram.Running first =
+        kubegraft.start("apply", "--yes", "--copy-limit", "3M", "-i", inventory);
+    kubegraft.awaitEvent(first, "step-progress", "files", "programs");
+
+    LocalProgram.Ended second = elsewhere.run("apply", "--yes", "--break-lock", "-i", inventory);
+    String listens = lab.must("k8s-node6", "ss -Hltnp '( sport = :10250 )'");
+
+    assertThat(first.await().exit()).isEqualTo(6);
+    assertThat(second.exit()).as("%s", second).isEqualTo(6);
+    assertThat(second.oneLine()).contains("If it is openssl, another run still copies files");
+    assertThat(listens).contains("openssl");
+    elsewhere.run("apply", "--yes", "-i", inventory).mustBeOk();
     lab.assertInService("k8s-node6");
   }
 

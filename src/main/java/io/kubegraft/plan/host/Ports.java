@@ -18,6 +18,9 @@ final class Ports {
   /// A node of ours that is no member of etcd has no business there.
   private static final Set<Integer> ETCD = Set.of(2379, 2380);
 
+  /// A new host receives its programs there.
+  private static final int KUBELET = 10250;
+
   private Ports() {}
 
   static FitnessRow free(HostFacts facts, Expectations expectations, boolean ours) {
@@ -48,7 +51,11 @@ final class Ports {
                     + String.join(
                         " or sport = :", taken.keySet().stream().map(String::valueOf).toList())
                     + " )\"")
-            .as("shows the program; stop it only if nobody needs it"));
+            .as(
+                "shows the program; stop it only if nobody needs it"
+                    + (taken.keySet().equals(Set.of(KUBELET))
+                        ? ". If it is openssl, another run still copies files: try again when that has ended"
+                        : "")));
   }
 
   private static SequencedMap<Integer, String> wanted(Expectations expectations) {
@@ -56,7 +63,7 @@ final class Ports {
     if (expectations.worker() || expectations.controlPlane()) {
       wanted.put(10248, "kubelet's health");
       wanted.put(10249, "kube-proxy's metrics");
-      wanted.put(10250, "kubelet");
+      wanted.put(KUBELET, "kubelet");
       wanted.put(10256, "kube-proxy's health");
     }
     if (expectations.controlPlane()) {

@@ -1243,7 +1243,7 @@ class FitnessTest {
       FitnessRow row = row("ports", Expectations.bare("k8s-node6"), it -> it.listening.add(port));
 
       assertThat(howTo(row))
-          .isEqualTo(
+          .startsWith(
               "ssh k8s-node6 'ss -Hltnp \"( sport = :"
                   + port
                   + " )\"'   # shows the program; stop it only if nobody needs it");
