@@ -212,7 +212,7 @@ class PackagesIT {
   void aCloneOfTheLastCommitBuildsItself(Lab lab, @TempDir Path home) {
     Map<String, String> there = Map.of("D", home.toString(), "MAVEN_OPTS", "-Duser.home=" + home);
     String nobody =
-        "cd $D; exec setpriv --reuid=nobody --regid=nogroup --clear-groups env -u XDG_STATE_HOME HOME=$D sh -ec ";
+        "cd $D; exec setpriv --reuid=nobody --regid=nogroup --clear-groups env -u XDG_STATE_HOME -u KUBEGRAFT_NO_BUILD HOME=$D sh -ec ";
     LocalProgram.start(
             List.of(
                 "sh",
