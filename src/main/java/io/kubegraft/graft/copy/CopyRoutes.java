@@ -203,21 +203,18 @@ public final class CopyRoutes {
   public Work inTurn(Host host, Work work) {
     return new InTurn(
         work,
-        () -> {
-          Semaphore first = new Semaphore(Math.max(1, sessions(host)), true);
-          return turns.computeIfAbsent(host.name(), _ -> first);
-        });
+        () ->
+            turns.computeIfAbsent(
+                host.name(), _ -> new Semaphore(Math.max(1, sessions(host)), true)));
   }
 
   private int sessions(Host host) {
-    // Not in computeIfAbsent, where other hosts would wait for this one's answer.
-    Integer known = sessions.get(host.name());
-    if (known == null) {
-      String allowed = host.run(SESSIONS, LOOK).stdout().strip();
-      known = allowed.matches("\\d{1,9}") ? Integer.parseInt(allowed) : SSHD_DEFAULT;
-      sessions.put(host.name(), known);
-    }
-    return known;
+    return sessions.computeIfAbsent(
+        host.name(),
+        _ -> {
+          String allowed = host.run(SESSIONS, LOOK).stdout().strip();
+          return allowed.matches("\\d{1,9}") ? Integer.parseInt(allowed) : SSHD_DEFAULT;
+        });
   }
 
   /// The same for what one host alone gets. It waits for no other copy.
