@@ -1243,10 +1243,13 @@ class FitnessTest {
       FitnessRow row = row("ports", Expectations.bare("k8s-node6"), it -> it.listening.add(port));
 
       assertThat(howTo(row))
-          .startsWith(
+          .isEqualTo(
               "ssh k8s-node6 'ss -Hltnp \"( sport = :"
                   + port
-                  + " )\"'   # shows the program; stop it only if nobody needs it");
+                  + " )\"'   # shows the program; stop it only if nobody needs it"
+                  + (port == 10250
+                      ? ". If it is openssl, another run still copies files: try again when that has ended"
+                      : ""));
     }
 
     @ParameterizedTest
