@@ -19,8 +19,9 @@ final class FileScripts {
         .formatted(title(path), Shell.quote(absolute(path)), MISSING);
   }
 
-  /// Content comes on standard input. The temporary file is of mode 0600 until all is in it. Its
-  /// name is always the same, so that the next try clears away what a killed host has left.
+  /// Content comes on standard input. The temporary file is of mode 0600 until all is in it. The
+  /// next try clears away what a killed host has left. Each try has a name of its own: one that is
+  /// still writing fails then, and never renames the other's half.
   static String write(String path, long size, FileMode mode) {
     return """
     # write %s
@@ -30,9 +31,10 @@ final class FileScripts {
     if [ -d "$f" ]; then echo "$f is a folder" >&2; exit 1; fi
     mkdir -p -- "${d:-/}"
     t=$d/.kubegraft.${f##*/}
+    rm -f -- "$t" "$t~"*
+    t=$t~$$
     trap 'rm -f -- "$t"' EXIT
     trap 'exit 143' TERM HUP INT
-    rm -f -- "$t"
     umask 077
     set -C
     cat > "$t"

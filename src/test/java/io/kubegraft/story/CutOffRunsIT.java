@@ -86,7 +86,7 @@ class CutOffRunsIT {
     LocalProgram.Running breaking =
         elsewhere.start("apply", "--yes", "--break-lock", "-i", inventory);
     try {
-      elsewhere.awaitEvent(breaking, "step-done", "prepare", "");
+      elsewhere.awaitEvent(breaking, "step-started", "prepare", "");
     } finally {
       first.signal("CONT");
     }

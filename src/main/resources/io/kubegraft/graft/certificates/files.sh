@@ -11,6 +11,7 @@ keep() { cp -pL "$1" "$1.kubegraft" && { sync "$1.kubegraft" 2>/dev/null || sync
 
 # both FILE KEY_FILE NEW NEW_KEY. etcd reads the two files at every handshake, so the renames follow each other at once.
 both() (
+  lock_files
   file=$(readlink -f "$1") key=$(readlink -f "$2")
   trap 'rm -f "$file.kubegraft" "$key.kubegraft"' EXIT
   stage "$3" "$file"
@@ -38,7 +39,8 @@ swapped() (
 )
 
 # install_pair FOLDER FILE KEY_FILE OLD NEW CA: FOLDER has what new-key.sh has made. OLD and NEW are base64.
-install_pair() {
+install_pair() (
+  lock_files
   echo "$5" | base64 -d >"$1/new.crt"
   if [ -n "$6" ]; then
     openssl verify -partial_chain -CAfile "$6" "$1/new.crt" >&2
@@ -69,7 +71,7 @@ install_pair() {
     both "$2" "$2" "$2$aside" "$2$aside"
   fi
   both "$2" "$3" "$1/file" "$1/new.key"
-}
+)
 
 # forget FILE KEY_FILE
 forget() { rm -f "$1$aside" "$2$aside"; }
@@ -85,11 +87,12 @@ answered() {
 }
 
 # take_back FILE KEY_FILE. The certificate first: the copy of its key is there until the end.
-take_back() {
+take_back() (
+  lock_files
   [ -e "$1$aside" ] || return 0
   both "$1" "$1" "$1$aside" "$1$aside"
   [ "$2" = "$1" ] || both "$2" "$2" "$2$aside" "$2$aside"
-}
+)
 
 # accepted FOLDER KEY_FILE CERTIFICATE: the first line of this host's API server's answer to that client.
 accepted() {

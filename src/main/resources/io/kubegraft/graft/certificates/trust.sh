@@ -33,15 +33,19 @@ system_trusts_anew() {
 
 # beside FILE END: FILE$END gets what comes on standard input, and FILE's owner and mode.
 beside() (
+  # The dot keeps the last line's end.
+  input=$(cat && echo .)
+  lock_files
   trap 'rm -f "$1$2.part"' EXIT
   cp -pL "$1" "$1$2.part"
-  from_input "$1$2.part"
+  printf %s "${input%.}" | from_input "$1$2.part"
   mv -f "$1$2.part" "$1$2"
   sync "${1%/*}" 2>/dev/null || sync
 )
 
 # key_beside FILE END OPTION…: makes a key there by these options of openssl, unless one is there. Prints its public half.
 key_beside() (
+  lock_files
   file=$1 end=$2
   shift 2
   [ -e "$file$end" ] || openssl genpkey "$@" 2>/dev/null | beside "$file" "$end"

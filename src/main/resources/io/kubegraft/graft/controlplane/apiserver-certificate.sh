@@ -15,6 +15,7 @@ done
 printf '%s\n' "$config" | sed "s#/run/kubegraft-FOLDER#$d#" >"$d/config.yaml"
 "$(kubeadm_program)" init phase certs apiserver --config "$d/config.yaml"
 [ -s "$d/apiserver.crt" ] && [ -s "$d/apiserver.key" ]
+lock_files
 now=$(date -u +%Y-%m-%d@%H:%M:%S)
 # The key first: until the certificate follows, the server finds that they don't match,
 # and stays with the pair that it has.

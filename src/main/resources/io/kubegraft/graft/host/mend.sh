@@ -3,6 +3,7 @@
 # as wanted stays untouched. Prints `failed NUMBER why` for what went wrong, and `end`.
 # After this text stand the attempts, as the function `mends`.
 
+. ../step/lock-files.sh
 say() { printf '%s\n' "$*"; }
 
 attempt() {
@@ -51,12 +52,13 @@ put() {
   mv -f "$1.new" "$1"
 }
 
-write_down() {
+write_down() (
+  lock_files
   case $1 in
     */90-kubegraft.conf) keep "$@" ;;
     *) put "$@" ;;
   esac
-}
+)
 
 load_module() {
   if [ ! -d "/sys/module/$1" ]; then modprobe "$1" || return 1; fi
@@ -117,14 +119,15 @@ install_tools() {
 }
 
 . ../../observe/host/hosts-template.sh
-own_name() {
+own_name() (
+  lock_files
   for file in $(hosts_template) /etc/hosts; do
     if grep -qsxF "127.0.1.1 $1" "$file"; then continue; fi
     # A last line without an end.
     if [ -s "$file" ] && [ "$(tail -c 1 "$file")" ]; then say >>"$file" || return 1; fi
     say "127.0.1.1 $1" >>"$file" || return 1
   done
-}
+)
 
 # try_packages MANAGER PACKAGE…: installs those that a repository has. A repository that doesn't
 # answer costs a minute at most, and no package is removed for another.
@@ -166,23 +169,25 @@ set_hostname() {
     timeout 3 getent hosts "$1" >/dev/null || own_name "$1"
 }
 
-selinux_permissive() {
+selinux_permissive() (
+  lock_files
   setenforce 0 || return 1
   config=/etc/selinux/config
   [ -f "$config" ] || return 0
   cp -p "$config" "$config.new" || return 1
   sed 's/^SELINUX=.*/SELINUX=permissive/' "$config" >"$config.new" && mv -f "$config.new" "$config"
-}
+)
 
 stop_unit() {
   if [ "$1" = ufw ]; then ufw disable || return 1; fi
   systemctl disable --now "$1.service"
 }
 
-swap_off() {
+swap_off() (
   systemctl mask swap.target || return 1
   if [ "$(sed -n '2,$p' /proc/swaps)" ]; then swapoff -a || return 1; fi
   [ -f /etc/fstab ] || return 0
+  lock_files
   # A line is what it mounts, where, and as what; lines that are comments already don't match.
   blank='[[:space:]]\{1,\}' word='[^[:space:]]\{1,\}'
   line="[[:space:]]*[^#[:space:]][^[:space:]]*$blank$word${blank}swap"
@@ -192,7 +197,7 @@ swap_off() {
     sed -e "s/^$line\$/#&/" -e "s/^${line}[[:space:]]/#&/" /etc/fstab >/etc/fstab.new || return 1
     mv -f /etc/fstab.new /etc/fstab
   fi
-}
+)
 
 main() {
   LC_ALL=C

@@ -60,18 +60,21 @@ remember_hosts() {
 
 close_record() { sync "$record/new" "$record/saved" "$record/folders" "$record/hosts" "$record" 2>/dev/null || sync; }
 
+. ../step/lock-files.sh
 relabel() { if command -v restorecon >/dev/null 2>&1; then restorecon -F "$1"; fi; }
 # rewrite FILE: gives it the text on standard input, whole or not at all.
-rewrite() {
+rewrite() (
+  lock_files
   part=${1%/*}/.kubegraft.${1##*/}
   cp -p "$1" "$part"
   cat >"$part"
   mv -f "$part" "$1"
   relabel "$1"
-}
+)
 drop() { if [ -f "$1" ] || [ -L "$1" ]; then changed "$1" && rm -f "$1"; fi; }
 
-restore_files() {
+restore_files() (
+  lock_files
   sort -ru "$record/new" | while IFS= read -r f; do
     # What others have put into a folder stays, and the folder with it.
     if [ -d "$f" ] && [ ! -L "$f" ]; then rmdir "$f" 2>/dev/null || :; else drop "$f"; fi
@@ -96,7 +99,7 @@ restore_files() {
   while read -r owner mode f; do
     if [ -d "$f" ]; then chown "$owner" "$f" && chmod "$mode" "$f"; fi
   done <"$record/folders"
-}
+)
 
 # Lines that others have written since stay.
 restore_hosts() {

@@ -2,12 +2,14 @@
 # Takes the kernel settings and modules out of the files that kubegraft wrote them to, and puts back the lines that
 # they replaced. mend.sh has recorded each: file, line and old line, with tabs between them. A line that somebody has
 # changed since then stays.
+. ../step/lock-files.sh
 record=/var/lib/kubegraft/settings
 [ -f "$record" ] || exit 0
 tab=$(printf '\t')
 
 # back FILE LINE OLD
-back() {
+back() (
+  lock_files
   grep -qsxF -e "$2" "$1" || return 0
   cp -p "$1" "$1.new" || return 1
   while IFS= read -r each || [ -n "$each" ]; do
@@ -20,7 +22,7 @@ back() {
   case $1 in
     *.d/*) grep -qv '^# Written by kubegraft' "$1" || rm -f "$1" ;;
   esac
-}
+)
 
 # The last change first.
 sed '1!G;h;$!d' "$record" | while IFS=$tab read -r file line old; do

@@ -1,4 +1,13 @@
 # shellcheck shell=sh
-# Writes standard input into the file $f, which keeps its inode. Whole beside it first, for the connection may break.
+# Writes standard input into the file $f, which keeps its inode. Whole beside it first, for the
+# connection may break. What an earlier run has left there is deleted; if that run is still writing, it fails.
 : "${f?}"
-(umask 077 && cat >"$f.kubegraft") && cat "$f.kubegraft" >"$f" && { sync "$f" 2>/dev/null || :; } && rm "$f.kubegraft"
+. ./lock-files.sh
+set -e
+rm -f "$f.kubegraft" "$f.kubegraft~"*
+t=$f.kubegraft~$$
+(umask 077 && cat >"$t")
+lock_files
+cat <"$t" >"$f"
+sync "$f" 2>/dev/null || :
+rm -f "$t"

@@ -1,12 +1,14 @@
 # shellcheck shell=sh
 # Programs take the place of others, each whole or not at all. What was replaced last is kept.
+. ./lock-files.sh
 replaced=/var/lib/kubegraft/replaced
 # put NEW PLACE: with the owner and mode of the one that is there.
-put() {
+put() (
+  lock_files
   stage "$1" "$2"
   mv -f "$2.kubegraft" "$2"
   label "$2"
-}
+)
 
 # stage NEW PLACE: PLACE.kubegraft, ready for the rename.
 stage() {
@@ -22,7 +24,8 @@ stage() {
 # SELinux gives a new file its folder's label, and a service gets its rights from its program's.
 label() { if command -v restorecon >/dev/null 2>&1; then restorecon -F "$1"; fi; }
 # replace NEW PLACE: done once more, it keeps the program that ran before.
-replace() {
+replace() (
+  lock_files
   real=$(readlink -f "$2")
   # A run before this one may have ended before the label.
   ! cmp -s "$1" "$real" || { label "$real"; return; }
@@ -34,7 +37,7 @@ replace() {
     rm -f "$replaced/${2##*/}"
   fi
   put "$1" "$real"
-}
+)
 # restore PLACE
 restore() { [ ! -e "$replaced/${1##*/}" ] || put "$replaced/${1##*/}" "$(readlink -f "$1")"; }
 # unpack ARCHIVE: prints the folder that has its files.

@@ -16,9 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +110,24 @@ class HostRepairTest {
             "net.ipv4.ip_forward=1", "net.ipv4.ip_forwardX=7", "vm.overcommit_memory = 1");
     assertThat(lines(MODULES)).containsExactly("br_netfilter", "ip_vs", "overlay");
     assertThat(calls()).as("overlay is there").containsExactly("modprobe br_netfilter");
+  }
+
+  @Test
+  void twoRunsAtOnceLoseNoLine() throws IOException {
+    put("/etc/sysctl.conf", "vm.swappiness=1\n");
+    List<String> expected = new ArrayList<>(List.of("vm.swappiness=1"));
+    List<CompletableFuture<?>> runs = new ArrayList<>();
+    for (String run : List.of("first", "second")) {
+      Map<String, String> settings = new TreeMap<>();
+      IntStream.range(0, 40).forEach(i -> settings.put(run + ".key" + i, "1"));
+      settings.keySet().forEach(key -> expected.add(key + "=1"));
+      List<Mend> mends = List.of(new Mend.KeepSettings("/etc/sysctl.conf", settings, "k8s-node4"));
+      runs.add(
+          CompletableFuture.runAsync(() -> mend(host("sh"), mends), Thread.ofVirtual()::start));
+    }
+    runs.forEach(CompletableFuture::join);
+
+    assertThat(lines("/etc/sysctl.conf")).containsExactlyInAnyOrderElementsOf(expected);
   }
 
   /// As a cloned machine has it: sudo looked its name up at each call.
