@@ -28,6 +28,8 @@ public record Node(
     String systemUuid,
     Instant created,
     List<String> podCidrs) {
+  public static final int KUBELET_PORT = 10250;
+
   /// One of them is enough.
   public static final List<String> CONTROL_PLANE_LABELS =
       List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.copy;
 
+import io.kubegraft.cluster.Node;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.PlainWords;
@@ -20,9 +21,6 @@ import java.util.function.LongConsumer;
 final class DirectCopy {
 
   private static final Duration TO_LISTEN = Duration.ofSeconds(20);
-
-  /// The kubelet's. A host that is a node already has others open: its node ports.
-  private static final int KUBELET = 10250;
 
   private static final int FIRST_NODE_PORT = 30_000;
   private static final int LAST_NODE_PORT = 32_767;
@@ -72,7 +70,8 @@ final class DirectCopy {
           sending,
           to,
           address,
-          KUBELET + " " + others,
+          // A host that is a node already has others open: its node ports.
+          Node.KUBELET_PORT + " " + others,
           receiving,
           toConnect,
           passed,

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.node;
 
+import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.SigningRequest;
 import io.kubegraft.cluster.SigningRequest.State;
 import io.kubegraft.graft.step.StepException;
@@ -32,7 +33,6 @@ public final class ServingCertificate implements Work {
   /// A kubelet asks when its node has addresses, moments after it registered.
   private static final Duration ASKED = Duration.ofMinutes(3);
 
-  private static final int KUBELET = 10250;
   private static final Duration HANDSHAKE = Duration.ofSeconds(5);
   private static final Duration SIGNED = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(300);
@@ -69,7 +69,7 @@ public final class ServingCertificate implements Work {
   /// ask again for months. Without one it makes its own, in another name, or serves with none.
   private boolean isServed() {
     for (String address : action.addresses()) {
-      try (Host.Tunnel tunnel = newcomer.tunnel(address, KUBELET);
+      try (Host.Tunnel tunnel = newcomer.tunnel(address, Node.KUBELET_PORT);
           ServedCertificate served = ServedCertificate.at(tunnel.localPort(), HANDSHAKE)) {
         served.certificate().checkValidity(Date.from(api.time().instant()));
         return served.isIssuedTo(action.nodeName());

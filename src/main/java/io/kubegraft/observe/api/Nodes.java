@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /// The nodes of the cluster.
 public final class Nodes {
-  private static final int KUBELET_PORT = 10250;
 
   private final KubernetesClient client;
   private final KubernetesClient once;
@@ -56,7 +55,7 @@ public final class Nodes {
         .map(node -> node.getStatus().getDaemonEndpoints())
         .map(endpoints -> endpoints.getKubeletEndpoint())
         .map(endpoint -> endpoint.getPort())
-        .orElse(KUBELET_PORT);
+        .orElse(Node.KUBELET_PORT);
   }
 
   /// Sets labels on a node, leaving its others.

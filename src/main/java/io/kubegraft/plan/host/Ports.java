@@ -1,6 +1,7 @@
 package io.kubegraft.plan.host;
 
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.Node;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.Map;
@@ -17,9 +18,6 @@ final class Ports {
 
   /// A node of ours that is no member of etcd has no business there.
   private static final Set<Integer> ETCD = Set.of(2379, 2380);
-
-  /// A new host receives its programs there.
-  private static final int KUBELET = 10250;
 
   private Ports() {}
 
@@ -53,7 +51,7 @@ final class Ports {
                     + " )\"")
             .as(
                 "shows the program; stop it only if nobody needs it"
-                    + (taken.keySet().equals(Set.of(KUBELET))
+                    + (taken.keySet().equals(Set.of(Node.KUBELET_PORT))
                         ? ". If it is openssl, another run still copies files: try again when that has ended"
                         : "")));
   }
@@ -63,7 +61,7 @@ final class Ports {
     if (expectations.worker() || expectations.controlPlane()) {
       wanted.put(10248, "kubelet's health");
       wanted.put(10249, "kube-proxy's metrics");
-      wanted.put(KUBELET, "kubelet");
+      wanted.put(Node.KUBELET_PORT, "kubelet");
       wanted.put(10256, "kube-proxy's health");
     }
     if (expectations.controlPlane()) {

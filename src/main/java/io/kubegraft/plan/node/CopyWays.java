@@ -2,6 +2,7 @@ package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.Reach;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
@@ -21,8 +22,8 @@ import java.util.TreeMap;
 
 /// Whether programs and images can go straight from donors to newcomers.
 public final class CopyWays {
-  /// The kubelet's. It has to be open anyway, and is free until there is one.
-  private static final int PORT = 10250;
+  /// It has to be open anyway, and is free until there is a kubelet.
+  private static final int PORT = Node.KUBELET_PORT;
 
   /// So many newcomers a donor tries to reach. Where it reaches these it reaches the others.
   private static final int TRIED = 20;
