@@ -87,6 +87,13 @@ class PackagesIT {
                 DESK,
                 "JDK_JAVA_OPTIONS=-Xlog:class+load kubegraft --version | grep 'SshClient '"))
         .contains("shared objects file");
+    assertThat(
+            as(
+                lab,
+                DESK,
+                "JDK_JAVA_OPTIONS=-Xlog:class+load kubegraft --help | grep ' picocli.CommandLine '"))
+        .as("the help is quicker without them")
+        .contains(".jar");
     String version = as(lab, DESK, "kubegraft --version 2>&1");
     for (String damage : List.of("truncate -s 2000000", "shred -n 1", "truncate -s 0")) {
       lab.must(DESK, damage + " " + kept);
