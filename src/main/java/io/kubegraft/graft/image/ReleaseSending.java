@@ -105,9 +105,11 @@ public final class ReleaseSending implements Work {
     return StagedPrograms.receiving("receive a program of the release", action.version())
         .with("name", name)
         .then("cd \"$folder\" || exit")
+        // Another run that still sends this program fails, and renames nothing that is half there.
+        .then("rm -f \".$name.part\"*; part=.$name.part$$")
         .then(
             SteadyWrites.during(
-                "cat >\".$name.part\" && chmod 0755 \".$name.part\" && mv -f \".$name.part\" \"$name\""))
+                "cat >\"$part\" && chmod 0755 \"$part\" && mv -f \"$part\" \"$name\""))
         .text();
   }
 

@@ -74,7 +74,7 @@ install_pair() (
 )
 
 # forget FILE KEY_FILE
-forget() { rm -f "$1$aside" "$2$aside"; }
+forget() (lock_files && rm -f "$1$aside" "$2$aside")
 
 # proven FILE KEY_FILE: the key that has waited for an answer is in its place now.
 proven() { forget "$1" "$2" && rm -f "$2.kubegraft-next"; }

@@ -14,7 +14,8 @@ from_input() (
 )
 
 # trust FILE OLD NEW: in a file of CAs or a kubeconfig. OLD and NEW are base64.
-trust() {
+trust() (
+  lock_files
   if grep -q -e '-BEGIN CERTIFICATE-' "$1"; then
     if grep -q -e 'PRIVATE KEY-' "$1" || [ "$(certificates_of <"$1")" != "$2" ]; then
       echo "$1 has a key in it, or has changed meanwhile" >&2
@@ -25,7 +26,7 @@ trust() {
     grep -qF -e "$2" "$1" || { echo "$1 has changed meanwhile" >&2 && exit 1; }
     sed -e "s#$2\\([^A-Za-z0-9+/=]\\)#$3\\1#g" -e t -e "s#$2\$#$3#" "$1" | from_input "$1"
   fi
-}
+)
 
 system_trusts_anew() {
   if command -v update-ca-trust >/dev/null; then update-ca-trust extract; else update-ca-certificates; fi >/dev/null

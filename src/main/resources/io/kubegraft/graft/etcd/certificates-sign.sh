@@ -2,7 +2,9 @@
 # Makes the pairs that are missing, by the openssl configuration $config, in the folder $aside first.
 : "${folder?}" "${aside?}" "${pairs?}" "${config?}"
 . ./certificates.sh
+. ../step/lock-files.sh
 set -eu
+lock_files
 umask 077
 now=$(date -u +%Y%m%dT%H%M%SZ)
 trap 'rm -rf "$aside"' EXIT

@@ -4,10 +4,11 @@
 : "${f?}"
 . ./lock-files.sh
 set -e
-rm -f "$f.kubegraft" "$f.kubegraft~"*
+rm -f "$f.kubegraft~"*
 t=$f.kubegraft~$$
+trap 'rm -f "$t"' EXIT
+trap 'exit 143' TERM HUP INT
 (umask 077 && cat >"$t")
 lock_files
 cat <"$t" >"$f"
 sync "$f" 2>/dev/null || :
-rm -f "$t"
