@@ -107,8 +107,9 @@ class CutOffRunsIT {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     Kubegraft elsewhere = new Kubegraft(lab, other);
     LocalProgram.Running first =
-        kubegraft.start("apply", "--yes", "--copy-limit", "3M", "-i", inventory);
-    kubegraft.awaitEvent(first, "step-progress", "files", "programs");
+        kubegraft.start("apply", "--yes", "--copy-limit", "1M", "-i", inventory);
+    // A slow copy starts again, compressed. In between, the port is free.
+    kubegraft.awaitEvent(first, "step-progress", "files", "programs, compressed");
 
     LocalProgram.Ended second = elsewhere.run("apply", "--yes", "--break-lock", "-i", inventory);
     String listens = lab.must("k8s-node6", "ss -Hltnp '( sport = :10250 )'");
