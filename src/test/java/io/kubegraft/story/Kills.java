@@ -31,6 +31,7 @@ final class Kills {
   private final String seed;
   private final Random random;
   private final int first;
+
   private final Set<String> passed = new LinkedHashSet<>();
   private final List<String> killedAt = new ArrayList<>();
 
@@ -104,7 +105,7 @@ final class Kills {
           List<JsonNode> journal = kubegraft.journalSoFar();
           while (chosen.isEmpty() && read[0] < journal.size()) {
             name(journal.get(read[0]++))
-                .filter(it -> goal.equals(Optional.of(it)) || isChosen(it))
+                .filter(it -> goal.equals(Optional.of(it)) || isChosen(it, journal.getFirst()))
                 .ifPresent(chosen::add);
           }
           return ended || !chosen.isEmpty();
@@ -126,8 +127,11 @@ final class Kills {
     }
   }
 
-  private boolean isChosen(String moment) {
-    return passed.add(moment) && (all || passed.size() % OF_EACH == first);
+  private boolean isChosen(String moment, JsonNode runStarted) {
+    // A plan with few kinds of steps has few moments, and must be killed once, too.
+    int kinds = Set.copyOf(runStarted.at("/plan/steps").findValuesAsText("kind")).size();
+    int ofEach = killedAt.isEmpty() ? Math.min(OF_EACH, kinds) : OF_EACH;
+    return passed.add(moment) && (all || passed.size() % ofEach == first % ofEach);
   }
 
   private static Optional<String> name(JsonNode line) {
