@@ -1,6 +1,7 @@
 package io.kubegraft.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,38 @@ class TwoWritersTest {
       assertThat(finish(run, "")).isZero();
     }
     assertThat(Files.readString(folder.resolve("program"))).matches("a{100000}|b{100000}");
+  }
+
+  @Test
+  void runsAtOnceAgreeOnOneNewKey() throws Exception {
+    assumeTrue(Files.isWritable(Path.of("/run")), "the script keeps a key in /run");
+    Files.writeString(folder.resolve("ca.key"), "old");
+    String script =
+        Script.of("make keys", "graft/certificates/trust.sh")
+            .then("for i in $(seq 10); do key_beside \"$PWD/ca.key\" .$i -algorithm ed25519; done")
+            .text();
+    ProcessBuilder run = new ProcessBuilder("sh", "-c", script).directory(folder.toFile());
+    List<Process> atOnce = List.of(run.start(), run.start(), run.start());
+    for (Process each : atOnce) {
+      assertThat(finish(each, "")).isZero();
+    }
+
+    List<String> kept = run.start().inputReader().readAllLines();
+    assertThat(kept).hasSize(10).doesNotHaveDuplicates();
+    for (Process each : atOnce) {
+      assertThat(each.inputReader().readAllLines()).isEqualTo(kept);
+    }
+  }
+
+  @Test
+  void nothingIsWrittenWhenTheLockFails() throws Exception {
+    Path file = Files.writeString(folder.resolve("program.conf"), "old");
+    String script = Script.of("write", "graft/step/fill.sh").with("f", file.toString()).text();
+
+    Process writer = begin("flock() { return 71; }\n" + script, "aa");
+
+    assertThat(finish(writer, "aa")).isEqualTo(71);
+    assertThat(file).hasContent("old");
   }
 
   /// Returns when the first half is on the disk.

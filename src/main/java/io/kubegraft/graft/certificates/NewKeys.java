@@ -25,8 +25,7 @@ record NewKeys(Host host, Host donor, TrustAction.Keys action, Rotation rotation
     Pair own = action.own();
     String from = rotation.what().from();
     String to = rotation.what().to();
-    files.run(
-        "lock_files; [ -e \"$1$2\" ] || beside \"$1\" \"$2\" <\"$1\"", List.of(own.key(), from));
+    files.run("beside_once \"$1\" \"$2\" <\"$1\"", List.of(own.key(), from));
     if (own.equals(action.donor())) {
       try {
         make(files, own, from, to);
@@ -49,7 +48,7 @@ record NewKeys(Host host, Host donor, TrustAction.Keys action, Rotation rotation
     if (rotation.what() == Rotated.ENCRYPTION_KEY) {
       // Kubespray decodes it to text, and encodes that again.
       files.run(
-          "lock_files; [ -e \"$1$2\" ] || openssl rand -base64 24 | tr -d '\\n' | base64 | beside \"$1\" \"$2\"",
+          "openssl rand -base64 24 | tr -d '\\n' | base64 | beside_once \"$1\" \"$2\"",
           List.of(own.key(), to));
       return;
     }

@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /// The nodes of the cluster.
 public final class Nodes {
-
   private final KubernetesClient client;
   private final KubernetesClient once;
   private final Writes writes;

@@ -44,12 +44,17 @@ beside() (
   sync "${1%/*}" 2>/dev/null || sync
 )
 
+# beside_once FILE END: the same, unless FILE$END is there: hosts may trust it by now.
+beside_once() (
+  lock_files
+  [ -e "$1$2" ] || beside "$1" "$2"
+)
+
 # key_beside FILE END OPTION…: makes a key there by these options of openssl, unless one is there. Prints its public half.
 key_beside() (
-  lock_files
   file=$1 end=$2
   shift 2
-  [ -e "$file$end" ] || openssl genpkey "$@" 2>/dev/null | beside "$file" "$end"
+  openssl genpkey "$@" 2>/dev/null | beside_once "$file" "$end"
   public_of <"$file$end" | grep .
 )
 

@@ -62,9 +62,8 @@ close_record() { sync "$record/new" "$record/saved" "$record/folders" "$record/h
 
 . ../step/lock-files.sh
 relabel() { if command -v restorecon >/dev/null 2>&1; then restorecon -F "$1"; fi; }
-# rewrite FILE: gives it the text on standard input, whole or not at all.
+# rewrite FILE: gives it the text on standard input, whole or not at all. The caller locks before it reads FILE.
 rewrite() (
-  lock_files
   part=${1%/*}/.kubegraft.${1##*/}
   cp -p "$1" "$part"
   cat >"$part"
@@ -102,7 +101,8 @@ restore_files() (
 )
 
 # Lines that others have written since stay.
-restore_hosts() {
+restore_hosts() (
+  lock_files
   [ -s "$record/hosts" ] && [ -f /etc/hosts ] || return 0
   text=$(sed '1!G;h;$!d' "$record/hosts" | {
     text=$(cat /etc/hosts)
@@ -117,10 +117,11 @@ restore_hosts() {
   else
     printf '%s\n' "$text" | rewrite /etc/hosts
   fi
-}
+)
 
 # What Kubespray writes, whether it did so here or on the donor. Some of the names are common: the content tells.
-drop_kubesprays() {
+drop_kubesprays() (
+  lock_files
   drop /etc/systemd/resolved.conf.d/kubespray.conf
   drop /etc/dhcp/dhclient-exit-hooks.d/zdnsupdate
   drop /etc/dhcp/dhclient.d/zdnsupdate.sh
@@ -145,4 +146,4 @@ drop_kubesprays() {
     for f in /usr/local/share/ca-certificates/etcd-ca.crt /etc/pki/ca-trust/source/anchors/etcd-ca.crt \
       /etc/pki/trust/anchors/etcd-ca.pem; do drop "$f"; done
   fi
-}
+)
