@@ -46,7 +46,7 @@ abstract class CertificateStory {
     String before = served(lab);
     String servers = lab.must(Lab.CONTROL_PLANE, "pgrep -x 'kube-apiserver|etcd|kubelet'");
 
-    System.out.println(kubegraft.watched(certs("renew", "--yes")).ended().mustBeOk());
+    kubegraft.watched(certs("renew", "--yes")).ended().mustBeOk();
 
     assertThat(served(lab).lines().findFirst().orElseThrow()).isNotIn(before.lines().toList());
     assertThat(lab.must(Lab.CONTROL_PLANE, "pgrep -x 'kube-apiserver|etcd|kubelet'"))
@@ -122,7 +122,6 @@ abstract class CertificateStory {
 
     String said = new Kubegraft(lab, here).run(certs("renew", "--web", "--yes")).mustBeOk();
 
-    System.out.println(said);
     assertThat(said).contains("http://127.0.0.1:");
     assertWorks(lab);
     assertThat(pods).isNotEmpty();
@@ -138,12 +137,10 @@ abstract class CertificateStory {
         "openssl s_client -connect 127.0.0.1:6443 -servername apiserver-loopback-client </dev/null 2>/dev/null | openssl x509 -noout -subject -serial";
     String before = lab.must(Lab.CONTROL_PLANE, inMemory);
 
-    String said =
-        new Kubegraft(lab, here)
-            .run(certs("renew", "--expiring=4y", "--valid-for=4y", "--yes"))
-            .mustBeOk();
+    new Kubegraft(lab, here)
+        .run(certs("renew", "--expiring=4y", "--valid-for=4y", "--yes"))
+        .mustBeOk();
 
-    System.out.println(said);
     assertThat(lab.must(Lab.CONTROL_PLANE, inMemory))
         .contains("apiserver-loopback-client")
         .isNotEqualTo(before);

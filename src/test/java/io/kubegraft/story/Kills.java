@@ -31,7 +31,6 @@ final class Kills {
   private final String seed;
   private final Random random;
   private final int first;
-
   private final Set<String> passed = new LinkedHashSet<>();
   private final List<String> killedAt = new ArrayList<>();
 

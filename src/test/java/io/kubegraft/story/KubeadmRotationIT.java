@@ -37,7 +37,7 @@ class KubeadmRotationIT extends RotationStory {
     String first = all.contains("renew") ? "longer-ca" : all.contains("etcd-ca") ? "trust" : "use";
     String kind = all.contains("--finish") ? "drop" : first;
     new Kubegraft(lab, there).killedAt(kind, "restarting", words);
-    System.out.println(new Kubegraft(lab, here).run(words).mustBeOk());
+    new Kubegraft(lab, here).run(words).mustBeOk();
   }
 
   @Test
@@ -56,7 +56,7 @@ class KubeadmRotationIT extends RotationStory {
     lab.on(OFF);
     assertThat(kubegraft.run("status", "-i", inventory()).oneLine())
         .contains("has ended without " + OFF);
-    System.out.println(kubegraft.run(certs("rotate", "ca", "--finish", "--yes")).mustBeOk());
+    kubegraft.run(certs("rotate", "ca", "--finish", "--yes")).mustBeOk();
     assertWorks(lab);
   }
 
@@ -126,7 +126,7 @@ class KubeadmRotationIT extends RotationStory {
 
     String saved = here.resolve("revival.plan").toString();
     kubegraft.run(certs("renew", "--extend-ca", "10y", "--plan", "--out", saved)).mustBeOk();
-    System.out.println(kubegraft.run("apply", saved).mustBeOk());
+    kubegraft.run("apply", saved).mustBeOk();
     assertThat(kubegraft.run(certs("renew", "--extend-ca", "10y", "--yes")).mustBeOk())
         .contains("pods evicted");
 
@@ -156,7 +156,7 @@ class KubeadmRotationIT extends RotationStory {
                 "cd \"$0\"; for f in *.csr; do openssl x509 -req -in $f -copy_extensions copy -CA ../ca.crt -CAkey ../ca.key -days 700 -set_serial 0x770$(date +%N) -out ${f%.csr}.crt; done; ! grep PRIVATE *",
                 folder.toString()))
         .mustBeOk();
-    System.out.println(kubegraft.run(renew).mustBeOk());
+    kubegraft.run(renew).mustBeOk();
 
     assertThat(sh(lab, served)).startsWith("serial=77");
     assertThat(kubegraft.run(renew).mustBeOk()).contains("nothing is renewed now");

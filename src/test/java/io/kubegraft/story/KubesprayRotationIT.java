@@ -30,7 +30,7 @@ class KubesprayRotationIT extends RotationStory {
 
   @Override
   void run(Lab lab, String... words) {
-    System.out.println(new Kubegraft(lab, here).watched(words).ended().mustBeOk());
+    new Kubegraft(lab, here).watched(words).ended().mustBeOk();
   }
 
   @Test
@@ -64,7 +64,6 @@ class KubesprayRotationIT extends RotationStory {
     assertThat(uids(lab, "app=web")).as("pods without a role").isEqualTo(web);
     assertWorks(lab);
     for (String host : lab.nodes()) {
-      System.out.println(host + requestsOfKubeProxy(lab, host));
       assertThat(requestsOfKubeProxy(lab, host)).as(host).doesNotContain("code=\"401");
     }
   }
