@@ -148,9 +148,19 @@ public final class PackageInstall implements Work {
   @Override
   public void verify(Progress progress) {
     if (!check()) {
+      List<String> missing =
+          action.packages().entrySet().stream()
+              .filter(it -> !isInstalled(it))
+              .map(Map.Entry::getKey)
+              .sorted()
+              .toList();
       throw new StepException(
           Code.PACKAGE,
-          newcomer.name() + ": not installed: " + words("="),
+          newcomer.name()
+              + ": its package manager reported no error, but "
+              + (missing.isEmpty()
+                  ? "does not hold " + String.join(", ", action.held())
+                  : "has not installed " + String.join(", ", missing)),
           Next.on(newcomer.name(), "dpkg -l || rpm -qa"));
     }
   }

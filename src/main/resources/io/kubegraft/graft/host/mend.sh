@@ -3,6 +3,7 @@
 # as wanted stays untouched. Prints `failed NUMBER why` for what went wrong, and `end`.
 # After this text stand the attempts, as the function `mends`.
 
+. ../step/apt-install.sh
 . ../step/lock-files.sh
 say() { printf '%s\n' "$*"; }
 
@@ -104,10 +105,8 @@ install_tools() {
     apt-get)
       # Old lists may still do; where they don't, both say why.
       out=$(
-        # An installation that was cut off goes on first: apt refuses everything else.
-        dpkg --configure -a 2>&1
         apt-get -o DPkg::Lock::Timeout=120 -q update 2>&1
-        apt-get -o DPkg::Lock::Timeout=120 -q install -y --no-install-recommends "$@" 2>&1
+        apt_install -o DPkg::Lock::Timeout=120 "$@" 2>&1
       ) && return 0
       ;;
     zypper) out=$(zypper --non-interactive install "$@" 2>&1) && return 0 ;;
@@ -136,14 +135,13 @@ try_packages() {
   shift
   case $manager in
     apt-get)
-      brief='-q -o DPkg::Lock::Timeout=120 -o Acquire::Retries=0 -o Acquire::http::Timeout=10'
+      brief='-o DPkg::Lock::Timeout=120 -o Acquire::Retries=0 -o Acquire::http::Timeout=10'
       # shellcheck disable=SC2086
       out=$(
-        dpkg --configure -a 2>&1
-        timeout 60 apt-get $brief update 2>&1
+        timeout 60 apt-get -q $brief update 2>&1
         # One name that apt doesn't know would stop all.
         known=$(apt-cache madison "$@" | sed 's/^ *\([^ ]*\) .*/\1/' | sort -u)
-        [ -n "$known" ] && apt-get $brief install -y --no-install-recommends --no-remove $known 2>&1
+        [ -n "$known" ] && apt_install $brief --no-remove $known 2>&1
       )
       ;;
     zypper) out=$(zypper --non-interactive --ignore-unknown install "$@" 2>&1) ;;
@@ -202,7 +200,7 @@ swap_off() (
 main() {
   LC_ALL=C
   PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
-  export LC_ALL PATH DEBIAN_FRONTEND=noninteractive
+  export LC_ALL PATH
   umask 022
   mends
   say end

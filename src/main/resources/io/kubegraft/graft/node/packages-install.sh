@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2086
 # Installs packages: $names, with versions as $deb and as $rpm. None has a space. The caller gives `with_proxy`.
 : "${names?}" "${deb?}" "${rpm?}" "${held?}"
+. ../step/apt-install.sh
 set -f
 exec >&2
 # The lock of an earlier version would hide the one that is wanted. The caller locks $held again. It fails if there is none.
@@ -8,13 +9,9 @@ unlock() { [ -z "$held" ] || "$1" -q versionlock delete $held >/dev/null 2>&1 ||
 # What it could have instead is said where it can't have these.
 packages() {
   if command -v apt-get >/dev/null 2>&1; then
-    export DEBIAN_FRONTEND=noninteractive
-    # An installation that was cut off goes on first: apt refuses everything else.
-    dpkg --configure -a
     # It fails for one dead repository, though the others have what is wanted.
     apt-get update -q
-    apt-get install -y -q --no-install-recommends --allow-change-held-packages \
-      --allow-downgrades $deb && return
+    apt_install --allow-change-held-packages --allow-downgrades $deb && return
     apt-cache madison $names | head -n 8
   elif command -v dnf >/dev/null 2>&1; then
     unlock dnf

@@ -388,7 +388,8 @@ class HostRepairTest {
     assertThat(calls())
         .containsExactly(
             "apt-get -o DPkg::Lock::Timeout=120 -q update",
-            "apt-get -o DPkg::Lock::Timeout=120 -q install -y --no-install-recommends kg-tools");
+            "apt-get install -y -q --no-install-recommends -o Dpkg::Options::=--refuse-confnew"
+                + " -o Dpkg::Options::=--force-confold -o DPkg::Lock::Timeout=120 kg-tools");
   }
 
   @ParameterizedTest
