@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -128,8 +127,7 @@ final class Exec {
 
   private ChannelExec open(ClientSession session) throws NoRoom {
     try {
-      ChannelExec channel =
-          session.createExecChannel(Launch.command(as, input.isPresent()), null, Map.of());
+      ChannelExec channel = ExecChannel.of(session, Launch.command(as, input.isPresent()));
       channel.setErr(
           as instanceof Launch.As.Sudo sudo ? new PromptWatch(sudo.prompt()) : errorFilter);
       if (sink.isEmpty()) {
