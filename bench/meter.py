@@ -118,7 +118,7 @@ class Run:
 
 
 def measure(*command, state=None):
-    """A command that fails ends the bench: a failure has no figure. Its run folder stays only in a `state` that is given."""
+    """A command that fails ends the bench: a failure has no figure. The run folder of a success stays only in a `state` that is given."""
     with tempfile.TemporaryDirectory() as empty, tempfile.TemporaryFile("w+") as said:
         # The clock starts inside the lab: entering it is no part of the command.
         process = subprocess.Popen(
@@ -156,7 +156,8 @@ def measure(*command, state=None):
         said.seek(0)
         output = said.read()
         if process.returncode:
-            sys.exit(f"{output}\nexit code {process.returncode}: {' '.join(map(str, command))}")
+            kept = shutil.copytree(empty, ROOT / "target/figures/failed", dirs_exist_ok=True)
+            sys.exit(f"{output}\nexit code {process.returncode}: {' '.join(map(str, command))}\nits run folder is in {kept}")
         journals = Path(empty).glob("kubegraft/runs/*/events.jsonl")
         events = [json.loads(line) for journal in journals for line in journal.read_text().splitlines()]
         proofs = [json.loads(proof.read_text()) for proof in Path(empty).glob("kubegraft/runs/*/proof.json")]
