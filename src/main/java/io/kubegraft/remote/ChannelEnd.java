@@ -14,6 +14,8 @@ import org.apache.sshd.common.util.closeable.Builder;
 /// The library checks that a channel is open, and then acts without a lock. So a packet can leave
 /// after the channel's CLOSE: sshd hangs up, or gives it to the next channel with that number. And
 /// data can arrive at a stream that was just closed: then the library hangs up.
+///
+/// Close channels with `close(false)`: `close(true)` waits for no sender, and tells sshd nothing.
 final class ChannelEnd {
   interface Sending {
     IoWriteFuture run() throws IOException;

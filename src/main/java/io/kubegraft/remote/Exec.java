@@ -137,7 +137,8 @@ final class Exec {
       try {
         channel.open().verify(deadline.millis());
       } catch (IOException e) {
-        channel.close(true);
+        // sshd may still open it, and has room for only a few.
+        channel.close(false);
         throw e;
       }
       return channel;
@@ -345,11 +346,9 @@ final class Exec {
   private void end(ChannelExec channel) {
     boolean interrupted = Thread.interrupted();
     try {
-      if (!channel.close(false).await(GRACE_MILLIS)) {
-        channel.close(true);
-      }
+      channel.close(false).await(GRACE_MILLIS);
     } catch (IOException e) {
-      channel.close(true);
+      LOG.log(System.Logger.Level.DEBUG, "the channel is still closing", e);
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

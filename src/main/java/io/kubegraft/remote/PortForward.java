@@ -163,6 +163,7 @@ final class PortForward implements Host.Tunnel {
         channel.open().verify(OPEN.toMillis());
       } catch (IOException e) {
         problem.set(Optional.of(refused(e)));
+        channel.close(false);
         // Not a clean end: nobody should take this for an empty answer.
         socket.setSoLinger(true, 0);
         return;

@@ -92,13 +92,9 @@ class ChannelEndTest {
           @Override
           public void write(int b) throws IOException {
             channel.close(false);
+            pipe.close();
             arrived.complete(true);
             pipe.write(b);
-          }
-
-          @Override
-          public void close() throws IOException {
-            pipe.close();
           }
         });
 

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,6 +187,27 @@ class LossTest {
               assertThat(one)
                   .succeedsWithin(SOON)
                   .satisfies(output -> assertThat(output.ok()).isTrue()));
+    }
+  }
+
+  @Test
+  void a_session_that_opens_too_late_gives_its_room_back() throws IOException {
+    try (Sshd sshd = Sshd.start(folder, "MaxSessions 1");
+        var fleet = SshFleet.of(List.of(sshd.access("node1")), sshd.settings())) {
+      Host host = fleet.host("node1");
+      String serving = host.run("echo $PPID", SOON).stdout().strip();
+      // One more question and answer, so that sshd has freed the room of that command.
+      try (Host.Tunnel tunnel = host.tunnel(Sshd.ADDRESS, sshd.port());
+          var socket = new Socket(InetAddress.getLoopbackAddress(), tunnel.localPort())) {
+        assertThat(socket.getInputStream().read()).isEqualTo('S');
+      }
+      Sshd.run(List.of("kill", "-STOP", serving));
+      assertThatThrownBy(() -> host.run("true", Duration.ofMillis(500)))
+          .satisfies(kind(RemoteException.Kind.DEADLINE));
+      Sshd.run(List.of("kill", "-CONT", serving));
+
+      assertThat(host.run("true", SOON).ok()).isTrue();
+      assertThat(sshd.logins()).isEqualTo(1);
     }
   }
 
