@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.time.Deadline;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,18 +26,21 @@ class ChannelEndTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
   private final Connector connector = new Connector(new IdleLinks());
+  private Echo echo;
   private Sshd sshd;
   private ClientSession session;
 
   @BeforeEach
-  void logIn(@TempDir Path folder) {
+  void logIn(@TempDir Path folder) throws IOException {
+    echo = new Echo();
     sshd = Sshd.start(folder);
     Target target = new SshConfig(sshd.settings(), Optional.empty()).resolve(sshd.access("node1"));
     session = new Link(target, connector).session(Deadline.in(SOON));
   }
 
   @AfterEach
-  void end() {
+  void end() throws IOException {
+    echo.close();
     connector.close();
     Optional.ofNullable(sshd).ifPresent(Sshd::close);
   }
@@ -113,20 +114,9 @@ class ChannelEndTest {
             ? ExecChannel.of(session, "cat")
             : session.createDirectTcpipChannel(
                 new SshdSocketAddress(Sshd.ADDRESS, 0),
-                new SshdSocketAddress(Sshd.ADDRESS, echoOnce()));
+                new SshdSocketAddress(Sshd.ADDRESS, echo.port()));
     channel.open().verify(SOON);
     return channel;
-  }
-
-  private static int echoOnce() throws IOException {
-    var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    Background.run(() -> {
-      try (server;
-          var socket = server.accept()) {
-        socket.getInputStream().transferTo(socket.getOutputStream());
-      }
-    });
-    return server.getLocalPort();
   }
 
   private void assertConnected() throws IOException {

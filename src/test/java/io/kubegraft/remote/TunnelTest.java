@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -228,45 +226,5 @@ class TunnelTest {
 
   private static Socket connect(int port) throws IOException {
     return new Socket(InetAddress.ofLiteral("127.0.0.1"), port);
-  }
-
-  /// Sends back what it gets.
-  private static final class Echo implements AutoCloseable {
-    private final ServerSocket server;
-
-    Echo() throws IOException {
-      server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-      Thread.ofVirtual().start(this::serve);
-    }
-
-    int port() {
-      return server.getLocalPort();
-    }
-
-    private void serve() {
-      while (!server.isClosed()) {
-        try {
-          Socket socket = server.accept();
-          Thread.ofVirtual().start(() -> echo(socket));
-        } catch (IOException closed) {
-          return;
-        }
-      }
-    }
-
-    private static void echo(Socket socket) {
-      try (socket;
-          InputStream in = socket.getInputStream();
-          OutputStream out = socket.getOutputStream()) {
-        in.transferTo(out);
-      } catch (IOException hungUp) {
-        return;
-      }
-    }
-
-    @Override
-    public void close() throws IOException {
-      server.close();
-    }
   }
 }
