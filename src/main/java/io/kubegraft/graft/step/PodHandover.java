@@ -6,6 +6,8 @@ import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Has the kubelet replace a static pod whose manifest changes, with the shortest gap.
 ///
@@ -17,8 +19,9 @@ import java.util.Optional;
 ///    off for 10 to 15 s (since 1.23: `allowStaticPodStart` in its pod_workers.go); one that it
 ///    learns of afterwards starts at once. So the manifest is written twice: with a {@link
 ///    RestartMark} first, which makes the kubelet end the old pod, and as it is meant to be when
-///    that pod is gone; in turns, while no new pod begins. Each of the two is whole and right, and
-///    at no time is there none: whatever is lost in between, the kubelet starts what lies there.
+///    that pod is gone; then with ever new marks, while no new pod begins. Each is whole and right,
+///    and at no time is there none: whatever is lost in between, the kubelet starts what lies
+///    there.
 ///
 /// A manifest that is a link is written once: the kubelet watches only its folder, and would see
 /// the second text up to 20 s later, when the next server may be restarting.
@@ -42,28 +45,40 @@ record PodHandover(ManagedFile manifest, PodProcesses processes, Duration limit)
   boolean to(String text, List<Running> old) {
     Optional<String> marked = marked(text, old);
     manifest.replace(marked.orElse(text));
-    return finish(text, marked, old);
+    return finish(later(text, marked).toList(), old);
   }
 
   /// The same for a manifest that another program has just written in the place of `before`.
   void follow(String before, String text, List<Running> old) {
     // That program waits for a pod that is not the old one.
-    Optional<String> marked = marked(text, old).filter(it -> !it.equals(before));
+    Predicate<String> isNew = it -> !it.equals(before);
+    Optional<String> marked = marked(text, old).filter(isNew);
     marked.ifPresent(manifest::replace);
-    finish(text, marked, old);
+    finish(later(text, marked).filter(isNew).toList(), old);
   }
 
   private Optional<String> marked(String text, List<Running> old) {
     return RestartMark.toggled(text).filter(_ -> putsOff(old) && !manifest.isLink());
   }
 
-  private boolean finish(String text, Optional<String> marked, List<Running> old) {
+  /// The text, then marks that count up from the one that it or the first write has.
+  ///
+  /// None is written twice: a pod that the kubelet has just dropped begins only at its next
+  /// housekeeping, up to 2 s later, and the write after it could end that pod as it begins.
+  private static Stream<String> later(String text, Optional<String> first) {
+    return Stream.iterate(
+            text,
+            it -> RestartMark.next(it).or(() -> first.flatMap(RestartMark::next)).orElseThrow())
+        .limit(first.isPresent() ? WRITES : 0);
+  }
+
+  private boolean finish(List<String> later, List<Running> old) {
     boolean gone = processes.endWhenClosed(old, limit);
-    if (gone && marked.isPresent()) {
+    if (gone && !later.isEmpty()) {
       processes
           .podsEnd(old, POD_LIMIT)
           .ifPresentOrElse(
-              known -> writeAgain(List.of(text, marked.get()), old, known),
+              known -> writeAgain(later, old, known),
               () -> log("the old pod stays; the kubelet starts the new one in its own time"));
     }
     return gone;
@@ -72,8 +87,8 @@ record PodHandover(ManagedFile manifest, PodProcesses processes, Duration limit)
   /// When the old pod's control group is gone, the kubelet takes note of it within moments, on a
   /// busy host later: what it is told before then it puts off as well, so it is told once more.
   private void writeAgain(List<String> texts, List<Running> ended, List<String> known) {
-    for (int written = 0; written < WRITES; written++) {
-      manifest.replace(texts.get(written % 2));
+    for (int written = 0; written < texts.size(); written++) {
+      manifest.replace(texts.get(written));
       if (processes.podBegins(ended, known, BEGINS)) {
         log("a new pod has begun after " + (written + 2) + " writes");
         return;

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 /// runs.
 final class RestartMark {
   private static final String LINE = "kubegraft.io/restart: \"1\"\n";
+  private static final String ANY_LINE = "kubegraft\\.io/restart: \"(\\d{1,9})\"\n";
   private static final Pattern OWN_BLOCK =
-      Pattern.compile(
-          "(?m)^( +)annotations: # of kubegraft\n\\1  " + Pattern.quote(LINE) + "(?!\\1 )");
-  private static final Pattern MARK = Pattern.compile("(?m)^ +" + Pattern.quote(LINE));
+      Pattern.compile("(?m)^( +)annotations: # of kubegraft\n\\1  " + ANY_LINE + "(?!\\1 )");
+  private static final Pattern MARK = Pattern.compile("(?m)^ +" + ANY_LINE);
   private static final Pattern METADATA =
       Pattern.compile("(?m)^metadata: *\n( +)(?=\\w).*\n(?:[ #].*\n|\n)*");
 
@@ -41,6 +41,17 @@ final class RestartMark {
             manifest,
             metadata.start(1),
             indent + "annotations: # of kubegraft\n" + indent + "  " + LINE);
+  }
+
+  /// Of a manifest that has the annotation: with the next number in it.
+  static Optional<String> next(String manifest) {
+    return MARK.matcher(manifest)
+        .results()
+        .findFirst()
+        .map(mark ->
+            manifest.substring(0, mark.start(1))
+                + (Integer.parseInt(mark.group(1)) + 1)
+                + manifest.substring(mark.end(1)));
   }
 
   private static Optional<String> inserted(String text, int at, String lines) {

@@ -358,6 +358,32 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   @Test
   void aPodWhoseManifestKubeadmWritesIsNotPutOffEither() {
     String next = with(host.text(ApiServerManifest.PATH), TWO);
+
+    kubeadmWrites(next);
+
+    assertThat(putOff).containsExactly(false);
+    assertThat(manifests).isSubsetOf(next, marked(next));
+    assertThat(endedEarly).isFalse();
+  }
+
+  /// kubeadm would wait five minutes for another pod, and then take its upgrade back.
+  @Test
+  void besideKubeadmTheManifestFromBeforeNeverComesBack() throws InterruptedException {
+    String next = host.text(ApiServerManifest.PATH);
+    String before = marked(next).replace("restart: \"1", "restart: \"2");
+    end();
+    over.set(false);
+    host.file(ApiServerManifest.PATH, before);
+    kubelet = Thread.ofVirtual().start(() -> keepRunning(before));
+    notedAfter = Duration.ofMillis(1300);
+
+    kubeadmWrites(next);
+
+    assertThat(putOff).containsExactly(false);
+    assertThat(manifests).isNotEmpty().doesNotContain(before);
+  }
+
+  private void kubeadmWrites(String next) {
     host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
     Runnable kubeadm =
         () -> {
@@ -365,16 +391,11 @@ class ApiServerUpdateTest extends AgainstFakeApi {
           host.move("/etc/kubernetes/next.yaml", ApiServerManifest.PATH);
           Awaitility.await("the new server").atMost(limit).until(() -> host.has("/proc/4243"));
         };
-
     new StaticPod(host, StaticPod.API_SERVER).whileChangedBy(kubeadm, 6443, limit);
-
-    assertThat(putOff).containsExactly(false);
-    assertThat(manifests).isSubsetOf(next, marked(next));
-    assertThat(endedEarly).isFalse();
   }
 
   @Test
-  void aKubeletThatTakesNoteOfThePodsEndLaterIsToldAgain() {
+  void aKubeletThatTakesNoteOfThePodsEndLaterIsToldAgainAndNoTextTwice() {
     String before = host.text(ApiServerManifest.PATH);
     host.tool("kubelet-of-the-unit", "echo Kubernetes v1.35.4");
     notedAfter = Duration.ofMillis(1300);
@@ -382,6 +403,8 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThat(putOff).containsExactly(false);
     assertThat(manifests)
         .hasSizeGreaterThan(2)
+        .doesNotHaveDuplicates()
+        .map(text -> text.replaceFirst("restart: \"\\d+", "restart: \"1"))
         .containsOnly(marked(with(before, ONE + "," + TWO)), with(before, ONE + "," + TWO));
     assertThat(work(List.of("node1"), ONE, TWO).check()).isTrue();
   }

@@ -28,6 +28,12 @@ class RestartMarkTest {
     expected.withObject("/metadata/annotations").put("kubegraft.io/restart", "1");
     assertThat(parsed(marked)).isEqualTo(expected);
     assertThat(RestartMark.toggled(marked)).contains(manifest);
+
+    String next = RestartMark.next(marked).orElseThrow();
+
+    expected.withObject("/metadata/annotations").put("kubegraft.io/restart", "2");
+    assertThat(parsed(next)).isEqualTo(expected);
+    assertThat(RestartMark.toggled(next)).contains(manifest);
   }
 
   @ParameterizedTest
