@@ -74,7 +74,7 @@ public final class RootedHost implements Host {
 
   public void move(String from, String to) {
     try {
-      Files.move(path(from), path(to), StandardCopyOption.REPLACE_EXISTING);
+      Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
