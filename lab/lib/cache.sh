@@ -48,9 +48,6 @@ artefact_names() {
   codename=$(debian_own_suite)
   era_versions
   PARTS=()
-  if era_is_old; then
-    PARTS=("kubernetes-1.20-$(hash_of "$make/kubernetes-from-debian-source.sh")" "hostbin-$codename-$(hash_of "$make/hostbin.sh")")
-  fi
   for group in "${ERA_GROUPS[@]}"; do
     PARTS+=("$(part_name "$group")")
   done

@@ -64,11 +64,6 @@ make_artefacts() {
 
 make_programs() {
   local i group maker=programs.sh from='its Go module' reason
-  if era_is_old; then
-    artefact "${PARTS[0]}" "Kubernetes 1.20.2 from Debian's source package" "$LAB_DIR/make/kubernetes-from-debian-source.sh"
-    artefact "${PARTS[1]}" 'containerd, runc, etcd, CNI plugins from Debian packages' "$LAB_DIR/make/hostbin.sh"
-    return 0
-  fi
   [ -n "$(parts_missing)" ] || return 0
   if [ -n "$LAB_DOWNLOAD" ]; then
     maker=download.sh from='its release'

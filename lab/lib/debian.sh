@@ -59,22 +59,3 @@ debian_unpack() {
   for f in "$dir"/.deb/*.deb; do dpkg -x "$f" "$dir"; done
   rm -rf "$dir/.deb"
 }
-
-# debian_source PACKAGE UPSTREAM_VERSION DIR: downloads a source package (any Debian revision of it), with a private list so that this machine's apt
-# configuration stays as it is.
-debian_source() {
-  local package=$1 version=$2 dir=$3 mirror codename
-  mirror=$(debian_mirror)
-  codename=$(. /etc/os-release && echo "$VERSION_CODENAME")
-  mkdir -p "$dir/lists/partial"
-  local keyring=/usr/share/keyrings/debian-archive-keyring.gpg
-  [ -e "$keyring" ] || keyring=/etc/apt/trusted.gpg
-  echo "deb-src [signed-by=$keyring] $mirror $codename main" >"$dir/sources.list"
-  local opts=(-q -o "Dir::Etc::sourcelist=$dir/sources.list" -o Dir::Etc::sourceparts=/dev/null
-    -o "Dir::State::Lists=$dir/lists" -o "Dir::Cache::pkgcache=" -o "Dir::Cache::srcpkgcache=" -o APT::Sandbox::User=root)
-  apt-get "${opts[@]}" update
-  local revision
-  revision=$(apt-cache "${opts[@]}" showsrc "$package" | awk -v v="$version-" '/^Version:/ && index($2, v) == 1 {print $2; exit}')
-  [ -n "$revision" ] || { echo "Debian $codename's mirror has no source package $package $version" >&2; return 1; }
-  (cd "$dir" && apt-get "${opts[@]}" source --download-only "$package=$revision")
-}

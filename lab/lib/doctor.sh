@@ -26,7 +26,6 @@ doctor_system() {
     'debian 12' | 'debian 13' | 'ubuntu 22.04' | 'ubuntu 24.04' | 'ubuntu 26.04') ;;
     *) echo "this is ${name:-an unknown system}: the lab builds its hosts from the packages of Debian 12, 13 or Ubuntu 22.04, 24.04, 26.04; use one of these" ;;
   esac
-  ! era_is_old || [ "$id $version" = 'debian 12' ] || echo "Kubernetes 1.20 can only be built on Debian 12, and this is ${name:-another system}: use another version, see lab/lab help"
   case $(uname -m) in
     x86_64 | aarch64) ;;
     *) echo "this machine is $(uname -m): the lab is made for x86_64 and aarch64" ;;

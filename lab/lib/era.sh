@@ -1,22 +1,18 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2034  # its words are used by the files that are read after it
 # Eras: which programs belong together in a cluster of one Kubernetes minor version, and in which shape Kubespray
-# leaves its hosts. 1.20 comes from Debian's packages, all later ones from Go modules (lab/programs).
+# leaves its hosts.
 
 ERA_DEFAULT=1.35
-ERAS=(1.20 1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 1.38)
+ERAS=(1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 1.38)
 
 # era_set ERA: says what a cluster of that era is made of.
-#   ERA_GROUPS  folders of lab/programs, or nothing
+#   ERA_GROUPS  folders of lab/programs
 #   ERA_TREES   folders of lab/files, one laid over the other, that Kubespray's files on hosts come from
 era_set() {
   ERA=$1 ERA_TREES=(host) ERA_REGISTRY=registry.k8s.io ERA_PAUSE=3.10.1 ERA_NGINX=1.28.2-alpine ERA_KUBELET=''
   local etcd=etcd-3.6 containerd=containerd-2.2 coredns=coredns-1.12
   case $ERA in
-    1.20)
-      ERA_GROUPS=() ERA_TREES=(host-2.16) ERA_REGISTRY=k8s.gcr.io ERA_PAUSE=3.2 ERA_NGINX=1.19
-      return 0
-      ;;
     1.30)
       etcd=etcd-3.5 containerd=containerd-1.7 ERA_PAUSE=3.9
       ERA_TREES+=(host-containerd-1.7 host-kubeadm-v1beta3)
@@ -37,8 +33,6 @@ era_set() {
   if [ "${ERA#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then ERA_KUBELET='failCgroupV1: false'; fi
   ERA_GROUPS=("kubernetes-$ERA" "$etcd" "$containerd" runc-1.4 crictl-1.34 cni-plugins-1.9 "$coredns")
 }
-
-era_is_old() { [ "$ERA" = 1.20 ]; }
 
 # The era that a command works on: the one that was asked for, else the running lab's, else the default.
 era_choose() {
@@ -61,10 +55,6 @@ group_version() { awk '$1 == "require" && $2 != "(" { print $3; exit }' "$LAB_DI
 
 # era_versions: the version of each part, by name, for what is rendered and shown.
 era_versions() {
-  if era_is_old; then
-    ERA_KUBERNETES=v1.20.2 ERA_ETCD=v3.4.23 ERA_COREDNS=none
-    return 0
-  fi
   ERA_KUBERNETES=$(group_version "kubernetes-$ERA")
   local g
   for g in "${ERA_GROUPS[@]}"; do

@@ -70,7 +70,7 @@ host_cluster_files() {
     sed -i "s/@sha1@/$(sha1sum <"$upper/etc/nginx/nginx.conf" | cut -d' ' -f1)/" "$upper/etc/kubernetes/manifests/nginx-proxy.yml"
   fi
   chmod 0640 "$upper/etc/containerd/config.toml"
-  if era_is_old; then host_files_of_2021 "$@"; else host_files_of_today "$@"; fi
+  host_files_of_today "$@"
 }
 
 # Kubespray writes settings to /etc/sysctl.d/99-sysctl.conf, which leads to /etc/sysctl.conf where there is one (Debian 12).
@@ -91,7 +91,7 @@ host_programs() {
   for name; do install -m 0755 "$(program "$name")" "$upper/usr/local/bin/"; done
 }
 
-# What Kubespray v2.31 leaves and v2.16 did not.
+# What Kubespray v2.31 leaves besides its templates.
 host_files_of_today() {
   local upper=$1 role=$3 certificates=$4
   host_programs "$upper" kubeadm kubelet containerd containerd-shim-runc-v2 ctr runc crictl
@@ -120,19 +120,4 @@ host_files_of_today() {
       chmod 0640 "$upper/etc/kubernetes/kubeadm-client.conf" "$upper/etc/kubernetes/manifests/nginx-proxy.yml"
       ;;
   esac
-}
-
-# What Kubespray v2.16 left and v2.31 does not.
-host_files_of_2021() {
-  local upper=$1 host=$2 role=$3 certificates=$4 name
-  {
-    printf '127.0.0.1 localhost localhost.localdomain\n%s %s\n# Ansible inventory hosts BEGIN\n' "$(host_address "$host")" "$host"
-    for name in "${LAB_CLUSTER[@]}"; do echo "$(host_address "$name") $name.cluster.local $name"; done
-    printf '# Ansible inventory hosts END\n::1 localhost6 localhost6.localdomain\n'
-  } >"$upper/etc/hosts"
-  host_programs "$upper" kubeadm kubelet containerd containerd-shim-runc-v2 ctr runc
-  install -m 0755 "$(dirname "$(program containerd)")"/../cni/* "$upper/opt/cni/bin/"
-  chmod 0755 "$upper/usr/local/bin/crictl"
-  [ "$role" = worker ] || host_programs "$upper" kubectl etcd etcdctl
-  cp "$certificates/ssl/ca.pem" "$certificates/ssl/node-$host.pem" "$certificates/ssl/node-$host-key.pem" "$upper/etc/ssl/etcd/ssl/"
 }

@@ -7,7 +7,6 @@ LEFT=() LEFT_DONE_USUAL=0 LEFT_DONE_MS=0
 # left_usual NAME: seconds on an idle machine of two cores.
 left_usual() {
   case $1 in
-    kubernetes-1.20-*) echo 300 ;;
     kubernetes-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 60; else echo 300; fi ;;
     # The first that is built: it compiles Go's own library, too.
     coredns-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 130; fi ;;

@@ -6,7 +6,6 @@
 cmd_release() {
   need_root
   era_set "$1"
-  ! era_is_old || fail "Kubernetes $1 is too old for kubegraft upgrade"
   artefact_names
   export LAB_DIR CACHE RUN LAB_NAME ERA MAKER
   need_space "$CACHE" 6

@@ -26,11 +26,9 @@ for name in kube-apiserver kube-controller-manager kube-scheduler; do
   image "$name" "$ERA_REGISTRY/$name:$ERA_KUBERNETES" '[]'
 done
 
-if ! era_is_old; then
-  # Of clusters that kubeadm runs etcd for.
-  for name in etcd etcdctl etcdutl; do put etcd "/usr/local/bin/$name" "$(program "$name")"; done
-  image etcd "$ERA_REGISTRY/etcd:${ERA_ETCD#v}-0" '[]'
-fi
+# Of clusters that kubeadm runs etcd for.
+for name in etcd etcdctl etcdutl; do put etcd "/usr/local/bin/$name" "$(program "$name")"; done
+image etcd "$ERA_REGISTRY/etcd:${ERA_ETCD#v}-0" '[]'
 
 put pause /pause "$(program pause)"
 image pause "$ERA_REGISTRY/pause:$ERA_PAUSE" '["/pause"]' Entrypoint
@@ -64,8 +62,6 @@ put lab-cni /usr/local/bin/kubectl "$(program kubectl)"
 put lab-cni /usr/local/bin/lab-cni "$files/lab-cni"
 image lab-cni docker.io/library/lab-cni:1 '["/usr/local/bin/lab-cni"]'
 
-if ! era_is_old; then
-  put coredns /coredns "$(program coredns)"
-  mkdir -p "$work/rootfs/coredns/etc" "$work/rootfs/coredns/tmp"
-  image coredns "$ERA_REGISTRY/coredns/coredns:$ERA_COREDNS" '["/coredns"]' Entrypoint
-fi
+put coredns /coredns "$(program coredns)"
+mkdir -p "$work/rootfs/coredns/etc" "$work/rootfs/coredns/tmp"
+image coredns "$ERA_REGISTRY/coredns/coredns:$ERA_COREDNS" '["/coredns"]' Entrypoint

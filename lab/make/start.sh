@@ -80,9 +80,9 @@ wait_until 180 is_ready 0
 made_all
 
 pids=()
-for host in "${LAB_WORKERS[@]}"; do guest "$host" settle worker "$ERA" & pids+=($!); done
+for host in "${LAB_WORKERS[@]}"; do guest "$host" settle worker & pids+=($!); done
 all_of "${pids[@]}"
-guest "$LAB_CONTROL_PLANE" settle control-plane "$ERA"
+guest "$LAB_CONTROL_PLANE" settle control-plane
 for host in "${LAB_CLUSTER[@]}"; do host_power_off "$host"; done
 
 # Logs begin anew with every start: tests read them.

@@ -2,13 +2,10 @@
 # shellcheck disable=SC2154 # make/start.sh sets them.
 # The starting cluster as Kubespray leaves it. make/start.sh calls these, in this order.
 
-# Which archives of images a host of that role gets. Kubespray of today brings every image of Kubernetes to every node;
-# that of 2021, what the node runs.
+# Which archives of images a host of that role gets. Kubespray brings every image of Kubernetes to every node.
 made_images() {
-  local names=(pause kube-proxy lab-cni busybox)
+  local names=(pause kube-proxy lab-cni busybox coredns kube-apiserver kube-controller-manager kube-scheduler)
   [ "$1" != worker ] || names+=(nginx)
-  era_is_old || names+=(coredns)
-  [ "$1" = worker ] && era_is_old || names+=(kube-apiserver kube-controller-manager kube-scheduler)
   printf '%s.tar\n' "${names[@]}"
 }
 
@@ -19,17 +16,17 @@ made_files() {
   for host in "${LAB_CLUSTER[@]}"; do host_cluster_files "$dest/$host/upper" "$host" "$(role_of "$host")" "$work/etcd"; done
 }
 
-made_host() { guest "$1" prepare "$(role_of "$1")" "$ERA"; }
+made_host() { guest "$1" prepare "$(role_of "$1")"; }
 
 # Everything that the cluster is to run besides comes on standard input.
 made_control_plane() {
-  host_sh "$LAB_CONTROL_PLANE" bash -c "$(cat "$FILES/guest/init.sh")" init "$ERA"
+  host_sh "$LAB_CONTROL_PLANE" bash -c "$(cat "$FILES/guest/init.sh")"
 }
 
 made_objects() {
   cat "$FILES/cluster/lab-cni.yml"
-  era_is_old || sed "s/@COREDNS@/$ERA_COREDNS/" "$FILES/cluster/coredns.yml"
-  era_is_old || cat "$FILES/cluster/web.yml"
+  sed "s/@COREDNS@/$ERA_COREDNS/" "$FILES/cluster/coredns.yml"
+  cat "$FILES/cluster/web.yml"
 }
 
 made_worker() { guest "$1" join "$2" "$3"; }
