@@ -19,6 +19,12 @@ key_of() { printf '%s\n' "$@" | sha256sum | cut -c1-12; }
 
 # artefact NAME TITLE MAKER...: prints nothing; makes $CACHE/NAME unless it is there. MAKER gets DEST and WORK.
 artefact() {
+  try_artefact "$@"
+  [ -d "$CACHE/$1" ] || part_failed "$2" "$LOGS/$1.log"
+}
+
+# try_artefact: as artefact, but if MAKER fails, it leaves the exit code in PART_EXIT.
+try_artefact() {
   local name=$1 title=$2 temp began
   shift 2
   [ -d "$CACHE/$name" ] && return 0
@@ -26,10 +32,12 @@ artefact() {
   discard "$temp"
   mkdir -p "$temp/dest" "$temp/work"
   began=$(now_ms)
-  part "$title$(left_in_words)" "$LOGS/$name.log" nice -n 5 "$@" "$temp/dest" "$temp/work"
-  left_less "$name" $(($(now_ms) - began))
-  sync -f "$temp/dest"
-  mv -T "$temp/dest" "$CACHE/$name"
+  try_part "$title$(left_in_words)" "$LOGS/$name.log" nice -n 5 "$@" "$temp/dest" "$temp/work"
+  if [ "$PART_EXIT" = 0 ]; then
+    left_less "$name" $(($(now_ms) - began))
+    sync -f "$temp/dest"
+    mv -T "$temp/dest" "$CACHE/$name"
+  fi
   discard "$temp"
 }
 
@@ -44,13 +52,13 @@ discard() {
 #   PARTS  where the era's programs lie; each has bin/
 #   PLAIN_BASE, PLAIN_IMAGES  what BASE and IMAGES are, or at the site are made from
 artefact_names() {
-  local make=$LAB_DIR/make lib=$LAB_DIR/lib files=$LAB_DIR/files codename group trees more=()
-  codename=$(debian_own_suite)
-  era_versions
+  local make=$LAB_DIR/make lib=$LAB_DIR/lib files=$LAB_DIR/files group trees more=()
   PARTS=()
   for group in "${ERA_GROUPS[@]}"; do
     PARTS+=("$(part_name "$group")")
   done
+  PART_FOLDERS=${PARTS[*]/#/$CACHE/}
+  era_versions
   BASE=$(base_name)
   IMAGES=images-$ERA-$(key_of "${PARTS[@]}" "$(hash_of "$make/images.sh" "$lib/image.sh" "$files/images")" "$ERA_REGISTRY $ERA_PAUSE $ERA_NGINX")
   PLAIN_BASE=$BASE PLAIN_IMAGES=$IMAGES
@@ -64,11 +72,8 @@ artefact_names() {
   fi
   START=start-$ERA-$MAKER-$(key_of "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" "${more[@]}" \
     "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")")
-  PART_FOLDERS=${PARTS[*]/#/$CACHE/}
   export BASE IMAGES PLAIN_BASE PLAIN_IMAGES START PART_FOLDERS
 }
-
-part_name() { echo "$1-$(hash_of "$LAB_DIR/make/programs.sh" "$LAB_DIR/programs/$1")"; }
 
 base_name() { echo "base-$(debian_suite)-$(hash_of "$LAB_DIR/make/base.sh" "$LAB_DIR/files/base")"; }
 

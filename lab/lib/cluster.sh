@@ -2,9 +2,10 @@
 # Up, down and back to the start.
 
 guest_ready() {
-  local proxies=${#LAB_WORKERS[@]}
+  local proxies=${#LAB_WORKERS[@]} nodes=${#LAB_CLUSTER[@]}
+  [ -z "$SNAPSHOT" ] || nodes=$(cat "$SNAPSHOT/nodes")
   [[ $MAKER = kubespray* ]] || proxies=0
-  host_sh "$LAB_CONTROL_PLANE" bash -s -- "$1" "${#LAB_CLUSTER[@]}" "$proxies" <"$LAB_DIR/files/guest/ready.sh"
+  host_sh "$LAB_CONTROL_PLANE" bash -s -- "$1" "$nodes" "$proxies" <"$LAB_DIR/files/guest/ready.sh"
 }
 
 wait_cluster_ready() {
@@ -23,7 +24,7 @@ wait_until_told() {
   until "$@" >"$told.new" 2>&1; do
     mv "$told.new" "$told"
     [ "$SECONDS" -lt "$end" ] || return 1
-    sleep "$((2 * PATIENCE))e-1"
+    sleep "$PATIENCE"
   done
 }
 
@@ -46,15 +47,17 @@ make_artefacts() {
   local needed=("$CACHE/$START" "$CACHE/$BASE")
   ! is_site || needed+=("$CACHE/$SITE_SERVICES")
   if ls -d "${needed[@]}" >/dev/null 2>&1; then
-    touch "${needed[@]}"
+    touch -c "${needed[@]}" "${PARTS[@]/#/$CACHE/}" "$CACHE/$IMAGES"
     discard_unused
     return 0
   fi
   need_space "$CACHE" 12
-  local all=("$PLAIN_BASE" "${PARTS[@]}" "$PLAIN_IMAGES" "$START")
-  ! is_site || all+=("$BASE" "$SITE_SERVICES" "$SITE_PROGRAMS" "$IMAGES")
-  left_of "${all[@]}"
-  make_programs
+  get_binaries "$PLAIN_BASE" "$PLAIN_IMAGES" "$START"
+  # The names depend on where the binaries came from.
+  artefact_names
+  local rest=("$PLAIN_BASE" "$PLAIN_IMAGES" "$START")
+  ! is_site || rest+=("$BASE" "$SITE_SERVICES" "$SITE_PROGRAMS" "$IMAGES")
+  left_of "${rest[@]}"
   artefact "$PLAIN_BASE" 'base file system of the hosts' "$LAB_DIR/make/base.sh"
   ! is_site || site_make_hosts
   make_images
@@ -62,36 +65,12 @@ make_artefacts() {
   artefact "$START" 'starting cluster: three hosts, kubeadm init and two joins' "$LAB_DIR/make/start.sh"
 }
 
-make_programs() {
-  local i group maker=programs.sh from='its Go module' reason
-  [ -n "$(parts_missing)" ] || return 0
-  if [ -n "$LAB_DOWNLOAD" ]; then
-    maker=download.sh from='its release'
-    debian_has curl || part 'installing curl with apt-get' "$LOGS/packages.log" debian_install curl ca-certificates
-    ! reason=$(releases_unreachable) || fail "programs can't be downloaded: $reason
-Next: the same command without --download; it builds them from Go modules"
-  else
-    go_get
-  fi
-  # The small ones first: they tell how quick this machine is.
-  for ((i = ${#PARTS[@]} - 1; i >= 0; i--)); do
-    group=${ERA_GROUPS[$i]}
-    artefact "${PARTS[$i]}" "${group%-*} $(group_version "$group") from $from" "$LAB_DIR/make/$maker" "$group"
-  done
-}
-
 make_images() {
   artefact "$PLAIN_IMAGES" 'container images' "$LAB_DIR/make/images.sh"
   ! is_site || site_make_images
 }
 
-parts_missing() {
-  local name
-  for name in "${PARTS[@]}"; do [ -d "$CACHE/$name" ] || echo "$name"; done
-}
-
-# What scripts of another day made, and nobody used for a month, goes. The parts that a saved cluster was made from
-# may be older than it: they cost only their making.
+# What scripts of another day made, and nobody used for a month, goes.
 discard_unused() {
   local old
   find "$CACHE" -mindepth 1 -maxdepth 1 -type d -mtime +30 -regextype posix-extended -regex '.*-[0-9a-f]{12}' | while read -r old; do
@@ -117,8 +96,9 @@ restore_containerd() {
 }
 
 start_host() {
-  local host=$1 start=$CACHE/$START/$1 dir=$RUN/$1
+  local host=$1 start=${SNAPSHOT:-$CACHE/$START}/$1 dir=$RUN/$1
   mkdir -p "$dir"
+  [ -z "$SNAPSHOT" ] || echo "$start/upper" >"$dir/snapshot"
   restore_containerd "$start/containerd" "$dir/containerd"
   boot_host_again "$host"
 }
@@ -126,7 +106,9 @@ start_host() {
 boot_host_again() {
   local LOWER=$CACHE/$BASE/root
   [ ! -e "$RUN/$1/flavour" ] || flavour_lower "$(cat "$RUN/$1/flavour")"
-  host_boot "$1" "$CACHE/$START/$1/upper:$LOWER" "$RUN/$1/upper" "$RUN/$1/containerd"
+  LOWER=$CACHE/$START/$1/upper:$LOWER
+  [ ! -e "$RUN/$1/snapshot" ] || LOWER=$(cat "$RUN/$1/snapshot"):$LOWER
+  host_boot "$1" "$LOWER" "$RUN/$1/upper" "$RUN/$1/containerd"
 }
 
 # Each host's cable: 100 Mbit/s and 10 ms each way, so 20 ms from one host to another; or the kernel's own. The
@@ -169,6 +151,7 @@ start_lab() {
   wait_cluster_ready "$since" 180
   ! is_site || wait_until_told 120 "$RUN/not-ready" site_has_metrics || fail "metrics-server does not know all nodes: $(cat "$RUN/not-ready")"
   echo "$ERA" >"$RUN/era"
+  echo "$LAB_SOURCE" >"$RUN/source"
   echo "$MAKER" >"$RUN/maker"
   echo "$START $BASE" >"$RUN/up"
 }
@@ -202,6 +185,7 @@ end_lab() {
   rm -f "$LAB_OWNER"
 }
 
+# cmd_up SNAPSHOT: an empty name means the starting cluster.
 cmd_up() {
   need_root
   take_lock
@@ -209,19 +193,21 @@ cmd_up() {
   local began
   began=$(now_ms)
   if lab_is_up; then
+    [ -z "$1" ] || fail 'the lab is up; to boot a snapshot, stop it first: lab/lab down'
     if [ "$LAB_LINK" = slow ] && [ ! -e "$RUN/slow" ]; then fail 'the lab is up with fast links; stop it first: lab/lab down'; fi
     if [ -n "$LAB_FAR" ] && [ ! -e "$RUN/far" ]; then fail 'the lab is up, and near; stop it first: lab/lab down'; fi
     era_is_running "$ERA" || fail "the lab is up with Kubernetes $(cat "$RUN/era"); for $ERA stop it first: lab/lab down"
     [ "$(cat "$RUN/maker")" = "$MAKER" ] || fail "the lab is up, made by $(cat "$RUN/maker"); for $MAKER stop it first: lab/lab down"
     say "the lab is up, with Kubernetes $ERA"
     artefact_names
-    [ "$(cat "$RUN/up")" = "$START $BASE" ] || say 'it was made by other versions of these scripts: lab/lab reset makes it again'
+    [ "$(cat "$RUN/up")" = "$START $BASE" ] || say 'it was made from another source, or by other versions of these scripts: after lab/lab down, this command makes it again'
     show_status
     return 0
   fi
   doctor_quick
   end_lab
   make_artefacts
+  [ -z "$1" ] || snapshot_choose "$1"
   say "booting six hosts of Kubernetes $ERA, made by $MAKER, from their saved state …"
   start_lab
   say "up in $(seconds_since "$began")"

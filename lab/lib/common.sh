@@ -15,7 +15,7 @@ LAB_CONTROLLER6=$LAB_NET6:1
 LAB_VIP=$LAB_NET.10
 LAB_LINK=fast
 LAB_FAR=
-LAB_DOWNLOAD=''
+SNAPSHOT=''
 MAKERS=(kubespray kubeadm kubeadm-keepalived kubespray-site)
 MAKER=${MAKER:-kubespray}
 LAB_PODS=10.233.64.0/18
@@ -56,6 +56,18 @@ seconds_since() {
 # part TITLE LOG COMMAND...: does one long piece of work with its output in LOG, and shows one line: what it is, and
 # how long it took. When it fails, the end of LOG is shown and so is where the whole of it lies.
 part() {
+  try_part "$@"
+  [ "$PART_EXIT" = 0 ] || part_failed "$1" "$2"
+}
+
+part_failed() {
+  say "$1: FAILED, exit $PART_EXIT. The end of $2:"
+  tail -n 30 "$2" | sed 's/^/    /' >&2
+  exit 1
+}
+
+# try_part: as part, but leaves the exit code of COMMAND in PART_EXIT. Testing a return value would disable `set -e`.
+try_part() {
   local title=$1 log=$2 start worker rc=0 stop=''
   shift 2
   mkdir -p "$(dirname "$log")"
@@ -79,14 +91,11 @@ part() {
   if [ -n "$stop" ]; then
     kill -TERM -- "-$worker" 2>/dev/null || true
     wait "$worker" || true
-    fail "$title: interrupted after $(seconds_since "$start")"
+    fail "$title: interrupted after $(seconds_since "$start"). Run the same command again; finished steps are kept"
   fi
   trap - INT TERM
-  if [ "$rc" != 0 ]; then
-    say "$title: FAILED after $(seconds_since "$start"), exit $rc. The end of $log:"
-    tail -n 30 "$log" | sed 's/^/    /' >&2
-    exit 1
-  fi
+  PART_EXIT=$rc
+  [ "$rc" = 0 ] || return 0
   say "$title: $(seconds_since "$start")"
 }
 

@@ -56,7 +56,10 @@ group_version() { awk '$1 == "require" && $2 != "(" { print $3; exit }' "$LAB_DI
 # era_versions: the version of each part, by name, for what is rendered and shown.
 era_versions() {
   ERA_KUBERNETES=$(group_version "kubernetes-$ERA")
-  local g
+  # A distribution may have another patch release.
+  local g built=${PART_FOLDERS:-}
+  built=${built%% *}/version
+  [[ $built != */kubernetes-$ERA-* || ! -e $built ]] || ERA_KUBERNETES=$(cat "$built")
   for g in "${ERA_GROUPS[@]}"; do
     case $g in
       etcd-*) ERA_ETCD=$(group_version "$g") ;;

@@ -2,6 +2,7 @@
 # shellcheck disable=SC2154 # The script that packs images sets dest and work.
 # Container images as OCI archives, from static binaries and Debian's packages that are unpacked in $debian.
 
+debian_install pigz
 files=$LAB_DIR/files/images
 debian=$work/debian
 architecture=$(dpkg --print-architecture)
@@ -17,7 +18,7 @@ image() {
   mkdir -p "$dir/blobs/sha256"
   tar -C "$work/rootfs/$file" --sort=name --owner=0 --group=0 --numeric-owner --mtime=@1610544489 -cf "$dir/layer.tar" .
   diff=$(sha256sum "$dir/layer.tar" | cut -d' ' -f1)
-  gzip -n -6 "$dir/layer.tar"
+  pigz -n -6 "$dir/layer.tar"
   layer=$(blob "$dir" application/vnd.oci.image.layer.v1.tar+gzip "$dir/layer.tar.gz")
   cat >"$dir/config" <<JSON
 {"architecture":"$architecture","os":"linux","created":"2021-01-13T13:28:09Z",
@@ -51,6 +52,14 @@ blob() {
 
 # put ROOTFS TARGET FILE: one file into an image.
 put() { install -D -m 0755 "$3" "$work/rootfs/$1$2"; }
+
+# put_program ROOTFS NAME: a binary of the era. Those of conda-forge need the dynamic loader.
+put_program() {
+  local binary
+  binary=$(program "$2")
+  put "$1" "/usr/local/bin/$2" "$binary"
+  [[ $(readelf -l "$binary") != *INTERP* ]] || with_libraries "$1" "$binary"
+}
 
 # with_libraries ROOTFS FILE...: puts what the ELF FILEs need, and the loader, from the unpacked packages.
 with_libraries() {

@@ -7,12 +7,12 @@ LEFT=() LEFT_DONE_USUAL=0 LEFT_DONE_MS=0
 # left_usual NAME: seconds on an idle machine of two cores.
 left_usual() {
   case $1 in
-    kubernetes-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 60; else echo 300; fi ;;
+    kubernetes-*) echo 300 ;;
     # The first that is built: it compiles Go's own library, too.
-    coredns-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 130; fi ;;
-    containerd-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 65; fi ;;
-    etcd-* | crictl-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 30; fi ;;
-    cni-plugins-* | runc-*) if [ -n "$LAB_DOWNLOAD" ]; then echo 5; else echo 12; fi ;;
+    coredns-*) echo 80 ;;
+    containerd-*) echo 35 ;;
+    etcd-* | crictl-*) echo 30 ;;
+    cni-plugins-* | runc-*) echo 12 ;;
     site-programs-*) echo 200 ;;
     start-*) echo 60 ;;
     *) echo 40 ;;

@@ -6,11 +6,10 @@
 cmd_release() {
   need_root
   era_set "$1"
-  artefact_names
   export LAB_DIR CACHE RUN LAB_NAME ERA MAKER
   need_space "$CACHE" 6
-  left_of "${PARTS[@]}" "$PLAIN_IMAGES"
-  make_programs
+  get_binaries
+  artefact_names
   make_images
   local name dest
   dest=$2/$ERA_KUBERNETES/linux-$(dpkg --print-architecture)
@@ -45,14 +44,13 @@ companion() {
 # cmd_programs GROUP FOLDER: for a host that is to differ from its era.
 cmd_programs() {
   need_root
-  [ -e "$LAB_DIR/programs/$1/tools.go" ] || fail "there is no group $1 in lab/programs"
+  [ -e "$LAB_DIR/programs/$1/go.mod" ] || fail "there is no group $1 in lab/programs"
   era_set "$ERA_DEFAULT"
-  # shellcheck disable=SC2034 # make_programs reads it.
-  ERA_GROUPS=("$1") PARTS=("$(part_name "$1")")
-  left_of "${PARTS[@]}"
-  make_programs
+  # shellcheck disable=SC2034 # get_binaries reads it.
+  ERA_GROUPS=("$1")
+  get_binaries
   mkdir -p "$2"
-  cp "$CACHE/${PARTS[0]}"/bin/* "$2/"
+  cp "$CACHE/$(part_name "$1")"/bin/* "$2/"
 }
 
 # cmd_images: no registry has them, and a drain moves the lab's workloads to nodes that have joined without their images.

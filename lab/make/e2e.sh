@@ -13,7 +13,7 @@ dest=$1 work=$2
 # On a copy of the era's go.mod, so that what was compiled for the era's programs is used again.
 cp "$LAB_DIR/programs/kubernetes-$ERA"/go.* "$work/"
 cd "$work"
-export CGO_ENABLED=0 GOFLAGS='-mod=mod -trimpath'
+export CGO_ENABLED=0 GOFLAGS='-mod=mod -trimpath -gcflags=all=-dwarf=false' GOGC=400 GOMEMLIMIT=2GiB
 go build -ldflags '-s -w' -o "$work/agnhost" k8s.io/kubernetes/test/images/agnhost
 go test -c -vet=off -ldflags '-s -w' -o "$dest/e2e.test" k8s.io/kubernetes/test/e2e
 

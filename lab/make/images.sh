@@ -15,25 +15,26 @@ dest=$1 work=$2
 era_set "$ERA"
 era_versions
 
-debian_install binutils
+debian_install binutils gcc libc6-dev
 debian_update
 debian_unpack "$debian" busybox-static iptables conntrack nginx nginx-common libnginx-mod-stream libc6 libcrypt1 \
   libpcre2-8-0 "$(debian_one_of libssl3t64 libssl3)" zlib1g libip4tc2 libip6tc2 libxtables12 libmnl0 libnetfilter-conntrack3 libnfnetlink0 \
   libnftnl11
 
 for name in kube-apiserver kube-controller-manager kube-scheduler; do
-  put "$name" "/usr/local/bin/$name" "$(program "$name")"
+  put_program "$name" "$name"
   image "$name" "$ERA_REGISTRY/$name:$ERA_KUBERNETES" '[]'
 done
 
 # Of clusters that kubeadm runs etcd for.
-for name in etcd etcdctl etcdutl; do put etcd "/usr/local/bin/$name" "$(program "$name")"; done
+for name in etcd etcdctl etcdutl; do put_program etcd "$name"; done
 image etcd "$ERA_REGISTRY/etcd:${ERA_ETCD#v}-0" '[]'
 
-put pause /pause "$(program pause)"
+gcc -Os -static -o "$work/pause" "$files/pause.c"
+put pause /pause "$work/pause"
 image pause "$ERA_REGISTRY/pause:$ERA_PAUSE" '["/pause"]' Entrypoint
 
-put kube-proxy /usr/local/bin/kube-proxy "$(program kube-proxy)"
+put_program kube-proxy kube-proxy
 put kube-proxy /usr/sbin/xtables-nft-multi "$debian/usr/sbin/xtables-nft-multi"
 put kube-proxy /usr/sbin/conntrack "$debian/usr/sbin/conntrack"
 for name in iptables iptables-save iptables-restore ip6tables ip6tables-save ip6tables-restore; do
@@ -58,7 +59,7 @@ busybox_tools busybox
 image busybox docker.io/library/busybox:1.35 '["/bin/sh"]'
 
 busybox_tools lab-cni
-put lab-cni /usr/local/bin/kubectl "$(program kubectl)"
+put_program lab-cni kubectl
 put lab-cni /usr/local/bin/lab-cni "$files/lab-cni"
 image lab-cni docker.io/library/lab-cni:1 '["/usr/local/bin/lab-cni"]'
 

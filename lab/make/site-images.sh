@@ -28,7 +28,7 @@ debian_unpack "$debian" busybox-static nftables libnftables1 libnftnl11 libmnl0 
 
 find "$plain" -name '*.tar' ! -name kube-proxy.tar -exec ln -t "$dest" {} +
 
-put kube-proxy /usr/local/bin/kube-proxy "$(program kube-proxy)"
+put_program kube-proxy kube-proxy
 with_nft kube-proxy
 image kube-proxy "$ERA_REGISTRY/kube-proxy:$ERA_KUBERNETES" '[]'
 

@@ -4,7 +4,7 @@
 set -euo pipefail
 dest=$1 work=$2
 cd "$(dirname "${BASH_SOURCE[0]}")/../programs/site"
-export CGO_ENABLED=0 GOFLAGS='-mod=readonly -trimpath'
+export CGO_ENABLED=0 GOFLAGS='-mod=readonly -trimpath -gcflags=all=-dwarf=false' GOGC=400 GOMEMLIMIT=2GiB
 flannel=github.com/flannel-io/flannel
 
 # Without two backends that the lab doesn't use: one needs a cloud's client, the other a C compiler.

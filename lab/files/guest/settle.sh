@@ -34,7 +34,7 @@ for id in $(ctr containers list --quiet); do
 done
 [ -z "$(ctr containers list --quiet)" ]
 systemctl stop containerd.service
-if [ -e /etc/etcd.env ]; then
+if [ "$role" = control-plane ] && [ -e /etc/etcd.env ]; then
   # An etcd that has lived for a while has a snapshot in its log, and with one it leads some 5 s earlier after a
   # restart than this young one would. So let it make one now, by its own rules, with a small count.
   systemctl stop etcd.service

@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Makes DEST/bin/* and DEST/version: the programs of one group, built from Go modules. GROUP is a folder of
 # lab/programs; its go.mod says which version, its go.sum what the sources must hash to, its tools.go which commands.
-# Usage: programs.sh GROUP DEST WORK
+# A group with a main.go is that one command.
+# Usage: compile.sh GROUP DEST WORK
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-# shellcheck source=../lib/debian.sh
-. "$here/../lib/debian.sh"
+# shellcheck source=../../lib/debian.sh
+. "$here/../../lib/debian.sh"
 group=$1 dest=$2
-cd "$here/../programs/$group"
+cd "$here/../../programs/$group"
 # What was written for an older Go may not work with a newer one; the Go client fetches the one that is named.
 if [ -e toolchain ]; then
   GOTOOLCHAIN=$(cat toolchain)
@@ -15,7 +16,8 @@ if [ -e toolchain ]; then
 fi
 
 version=$(awk '$1 == "require" && $2 != "(" { print $3; exit }' go.mod)
-commands=$(sed -n 's/^[[:space:]]*_ "\(.*\)"$/\1/p' tools.go)
+commands=.
+[ -e main.go ] || commands=$(sed -n 's/^[[:space:]]*_ "\(.*\)"$/\1/p' tools.go)
 cgo=0 x='' static='' tags=''
 case $group in
   kubernetes-*)
@@ -37,19 +39,14 @@ case $group in
   cni-plugins-*) x=" -X github.com/containernetworking/plugins/pkg/utils/buildversion.BuildVersion=$version" ;;
 esac
 
+# The linker strips debug information anyway, and the compiler spends much of its time collecting garbage.
+export GOFLAGS=-gcflags=all=-dwarf=false GOGC=400 GOMEMLIMIT=2GiB
 mkdir -p "$dest/bin"
 for command in $commands; do
   name=$(basename "${command%/v[0-9]}")
-  [ "$command" != go.etcd.io/etcd/server/v3 ] || name=etcd
+  case $command in . | go.etcd.io/etcd/server/v3) name=${group%-*} ;; esac
   echo "building $name $version"
-  CGO_ENABLED=$cgo GOFLAGS='' go build -mod=readonly -trimpath -tags "$tags" -ldflags "-s -w$x$static" -o "$dest/bin/$name" "$command"
+  CGO_ENABLED=$cgo go build -mod=readonly -trimpath -tags "$tags" -ldflags "-s -w$x$static" -o "$dest/bin/$name" "$command"
 done
-case $group in
-  kubernetes-*)
-    # The container that holds a pod's namespaces comes with the sources, and is not a Go program.
-    debian_install gcc libc6-dev
-    gcc -Os -static -o "$dest/bin/pause" "$(go list -mod=readonly -m -f '{{.Dir}}' k8s.io/kubernetes)/build/pause/linux/pause.c"
-    [ "$("$dest/bin/kubeadm" version -o short)" = "$version" ]
-    ;;
-esac
+[[ $group != kubernetes-* ]] || [ "$("$dest/bin/kubeadm" version -o short)" = "$version" ]
 echo "$version" >"$dest/version"
