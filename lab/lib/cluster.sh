@@ -34,7 +34,7 @@ make_artefacts() {
   artefact_names
   export LAB_DIR CACHE RUN LAB_NAME ERA MAKER
   local missing=() p
-  for p in systemd-container iproute2 util-linux procps openssh-client openssl iputils-ping; do debian_has "$p" || missing+=("$p"); done
+  for p in systemd-container iproute2 util-linux procps openssh-client openssl iputils-ping debootstrap; do debian_has "$p" || missing+=("$p"); done
   if [ ${#missing[@]} -gt 0 ]; then
     say "this machine lacks Debian packages: ${missing[*]}"
     part 'installing them with apt-get' "$LOGS/packages.log" debian_install "${missing[@]}"
@@ -52,17 +52,32 @@ make_artefacts() {
     return 0
   fi
   need_space "$CACHE" 12
-  get_binaries "$PLAIN_BASE" "$PLAIN_IMAGES" "$START"
+  download_binaries
   # The names depend on where the binaries came from.
   artefact_names
-  local rest=("$PLAIN_BASE" "$PLAIN_IMAGES" "$START")
+  local rest=("${PARTS[@]}" "$PLAIN_IMAGES" "$START")
   ! is_site || rest+=("$BASE" "$SITE_SERVICES" "$SITE_PROGRAMS" "$IMAGES")
   left_of "${rest[@]}"
-  artefact "$PLAIN_BASE" 'base file system of the hosts' "$LAB_DIR/make/base.sh"
+  make_base_while compile_binaries
   ! is_site || site_make_hosts
   make_images
   end_lab
   artefact "$START" 'starting cluster: three hosts, kubeadm init and two joins' "$LAB_DIR/make/start.sh"
+}
+
+# make_base_while COMMAND: debootstrap uses one core at most, so it runs in the background.
+make_base_while() {
+  if [ -d "$CACHE/$PLAIN_BASE" ]; then "$1"; return; fi
+  say 'base file system of the hosts, in the background …'
+  mkdir -p "$LOGS"
+  (left_of && artefact "$PLAIN_BASE" 'base file system of the hosts' "$LAB_DIR/make/base.sh") 2>"$LOGS/base.progress" &
+  BASE_PID=$!
+  trap 'kill "$BASE_PID" 2>/dev/null && wait "$BASE_PID"' EXIT
+  "$1"
+  wait "$BASE_PID" || true
+  trap - EXIT
+  tail -n +2 "$LOGS/base.progress" >&2
+  [ -d "$CACHE/$PLAIN_BASE" ]
 }
 
 make_images() {

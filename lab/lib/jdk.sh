@@ -1,27 +1,31 @@
 # shellcheck shell=bash
 # A JDK 25 and Maven: this machine's own, or those that its apt has.
 
-# Prints the folder of a JDK 25 or newer, if there is one.
-jdk_25() {
-  local jdk
-  for jdk in "${KUBEGRAFT_JAVA_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* "${HOME:-/root}"/.sdkman/candidates/java/* /opt/jdk* /opt/java*; do
-    if [ -x "$jdk/bin/javac" ] && grep -qE '^JAVA_VERSION="(2[5-9]|[3-9][0-9])' "$jdk/release" 2>/dev/null; then
-      echo "$jdk"
-      return 0
-    fi
-  done
-  return 1
+# Prints the directory of the JDK that ./kubegraft would use.
+jdk_25() (
+  # shellcheck source=/dev/null
+  . "$(dirname "${BASH_SOURCE[0]}")/../../dist/start"
+  java_25 javac
+)
+
+# jdk_apt_install PACKAGE: fails unless this is root, and apt has the package.
+jdk_apt_install() {
+  [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null && debian_update && apt-cache show "$1" >/dev/null 2>&1 && debian_install "$1"
 }
 
-# What the build of kubegraft wants and this machine lacks, from its apt; else one line says what to install.
+# Installs what the build lacks, or says how to.
 jdk_get() {
-  if ! jdk_25 >/dev/null; then
-    debian_update
-    if ! apt-cache show openjdk-25-jdk-headless >/dev/null 2>&1; then
-      echo 'no JDK 25 in JAVA_HOME, /usr/lib/jvm, ~/.sdkman or /opt, and apt has no openjdk-25-jdk-headless: install one there, or set its path: KUBEGRAFT_JAVA_HOME=/path/to/jdk-25' >&2
-      return 1
-    fi
-    debian_install openjdk-25-jdk-headless
+  if ! jdk_25 >/dev/null && ! jdk_apt_install openjdk-25-jdk-headless; then
+    cat >&2 <<'END'
+Error: no JDK 25 was found in JAVA_HOME, on PATH, in /usr/lib/jvm, ~/.sdkman or /opt, and none could be installed:
+       that needs root, and an apt that has one (Debian 13 does, Debian 12 does not).
+Next: sudo apt-get install openjdk-25-jdk-headless
+      or unpack any JDK 25, such as Temurin, and: export KUBEGRAFT_JAVA_HOME=/path/to/jdk-25
+END
+    return 1
   fi
-  command -v mvn >/dev/null || debian_install maven
+  if ! command -v mvn >/dev/null && ! jdk_apt_install maven; then
+    printf '%s\n' 'Error: Maven is not installed.' 'Next: sudo apt-get install maven   # or: sudo dnf install maven' >&2
+    return 1
+  fi
 }

@@ -67,22 +67,28 @@ provider_title() {
   esac
 }
 
-# get_binaries [LATER...]: gets the groups of the era that the cache lacks. Prebuilt ones come first, so a bad source is
-# reported within seconds. LATER are the artefacts that follow, for the estimate of the time left.
+# Gets the groups of the era that the cache lacks. Prebuilt ones come first, so a bad source is reported within seconds.
 get_binaries() {
-  local group name compile=() names=()
+  download_binaries
+  compile_binaries
+}
+
+# Leaves the other groups in TO_COMPILE, with Kubernetes last: the small ones calibrate the estimate of the time left.
+download_binaries() {
+  local group
   local -A unreachable=()
+  TO_COMPILE=()
   for group in "${ERA_GROUPS[@]}"; do
     [ -d "$CACHE/$(part_name "$group")" ] || get_prebuilt "$group"
-    name=$(part_name "$group")
-    [ -d "$CACHE/$name" ] || compile=("$group" "${compile[@]}") names+=("$name")
+    [ -d "$CACHE/$(part_name "$group")" ] || TO_COMPILE=("$group" "${TO_COMPILE[@]}")
   done
-  [ ${#compile[@]} -gt 0 ] || return 0
-  go_get
-  left_of "${names[@]}" "$@"
-  # Kubernetes is last: the small groups calibrate the estimate.
-  for group in "${compile[@]}"; do
-    artefact "$(provided_name "$group" compile)" "compiling ${group%-*} $(group_version "$group")" "$LAB_DIR/make/binaries/compile.sh" "$group"
+  [ ${#TO_COMPILE[@]} = 0 ] || go_get
+}
+
+compile_binaries() {
+  local group
+  for group in "${TO_COMPILE[@]}"; do
+    artefact "$(part_name "$group")" "compiling ${group%-*} $(group_version "$group")" "$LAB_DIR/make/binaries/compile.sh" "$group"
   done
 }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +18,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// `lab/make/download.sh`, against a server that has files where the makers of the programs have
-/// them.
+/// The sources of the lab's binaries, against a server that is laid out as the release sites and a
+/// conda channel are.
+@Tag("integration")
 class DownloadTest {
   @TempDir Path folder;
   private HttpServer server;
@@ -42,8 +47,19 @@ class DownloadTest {
             }
           }
         });
+    server.createContext("/stalled/", _ -> {});
+    server.createContext(
+        "/cut/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(
+                200, exchange.getRequestURI().getPath().endsWith(".sha256") ? 64 : 1000);
+            exchange.getResponseBody().write("0".repeat(64).getBytes(StandardCharsets.US_ASCII));
+            exchange.getResponseBody().flush();
+          }
+        });
     server.start();
-    assumeTrue(Stream.of("curl", "dpkg", "gcc").allMatch(LocalHost::has), "no curl, dpkg or gcc");
+    assumeTrue(Stream.of("curl", "dpkg").allMatch(LocalHost::has), "no curl or dpkg");
   }
 
   @AfterEach
@@ -72,32 +88,126 @@ class DownloadTest {
             "kube-scheduler",
             "kubeadm",
             "kubectl",
-            "kubelet",
-            "pause");
+            "kubelet");
   }
 
   @Test
-  void aFileThatIsNotWhatWasPublishedIsRefused() throws Exception {
+  void theReleasesComeFirstAndAreDownloadedOnce() throws Exception {
+    run(PUBLISH);
+
+    assertThat(get("auto", "runc-1.4", ""))
+        .startsWith("exit 0")
+        .contains("runc from http://127.0.0.1:");
+    assertThat(cached()).containsExactly("runc-1.4-releases");
+    assertThat(get("auto", "runc-1.4", "")).isEqualTo("exit 0\n");
+  }
+
+  @Test
+  void aWrongChecksumStopsEvenTheAutomaticChoice() throws Exception {
     run(PUBLISH + "\nfind . -name 'runc.a*' -exec sh -c 'echo more >>\"$1\"' - {} \\;");
 
-    assertThat(download("runc-1.4"))
+    assertThat(get("auto", "runc-1.4", ""))
         .startsWith("exit 1")
-        .contains("is not what its maker published");
-    assertThat(folder.resolve("runc-1.4/version")).doesNotExist();
+        .contains("has a wrong checksum", "Next: lab/lab up --source distribution");
+    assertThat(cached()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$server/none, 404",
+    "http://joe:secret@127.0.0.1:1, (7)",
+    "$server/stalled, too slow",
+    "$server/cut, (18)"
+  })
+  void aFailedDownloadNamesItsCauseAndKeepsNothing(String mirror, String cause) throws Exception {
+    assertThat(get("releases", "kubernetes-1.35", "dl_k8s_io_url=" + mirror))
+        .startsWith("exit 1")
+        .contains("/kube-apiserver", cause, "Next: lab/lab up --source distribution")
+        .doesNotContain("secret");
+    assertThat(cached()).isEmpty();
   }
 
   @Test
-  void aPlaceThatIsNotReachedIsNamedBeforeAnythingIsMade() throws Exception {
-    String asked =
-        """
-        . "$lab/lib/common.sh"; . "$lab/lib/era.sh"; . "$lab/lib/releases.sh"
-        LAB_DIR=$lab; era_set 1.35; era_versions; releases_unreachable
-        """;
-
-    assertThat(run(asked)).startsWith("exit 0").contains("/kubelet.sha256: ", "404");
-
+  void anUnreachableSiteIsTriedOnceAndWhatIsLeftIsCompiled() throws Exception {
     run(PUBLISH);
-    assertThat(run(asked)).isEqualTo("exit 1\n");
+
+    assertThat(get("auto", "etcd-3.6 crictl-1.34 kubernetes-1.35", "github_url=http://127.0.0.1:1"))
+        .containsOnlyOnce("skipping http://127.0.0.1:1")
+        .endsWith("to compile: crictl-1.34 etcd-3.6\n");
+    assertThat(cached()).containsExactly("kubernetes-1.35-releases");
+  }
+
+  @Test
+  void theSourcesThatTestsUseIgnoreTheReleases() throws Exception {
+    run(PUBLISH);
+
+    for (String source : List.of("distribution", "compile")) {
+      assertThat(get(source, "etcd-3.6", "")).isEqualTo("exit 0\nto compile: etcd-3.6\n");
+    }
+  }
+
+  @Test
+  void anInterruptedDownloadIsNotUsedAndTheSameCommandFinishesIt() throws Exception {
+    run(PUBLISH);
+    String interrupt =
+        "github_url=$server/stalled; { timeout 30 sh -c 'until pgrep -f ^curl.*$github_url; do sleep 0.2; done'; kill $$; } &";
+
+    assertThat(get("auto", "etcd-3.6", interrupt))
+        .startsWith("exit 1")
+        .contains("interrupted", "Run the same command again");
+    assertThat(cached()).isEmpty();
+    assertThat(get("auto", "etcd-3.6", "")).startsWith("exit 0");
+    assertThat(cached()).containsExactly("etcd-3.6-releases");
+  }
+
+  @Test
+  void condaForgeIsNextAndItsChecksumsAreVerified() throws Exception {
+    assumeTrue(LocalHost.has("micromamba"), "micromamba is not installed");
+    String publish = Files.readString(Path.of("src/test/resources/publish-conda.sh"));
+    assertThat(get("auto", "kubernetes-1.34", ""))
+        .contains("micromamba could not")
+        .endsWith("to compile: kubernetes-1.34\n");
+
+    run(publish + "sed -i -E 's/[0-9a-f]{64}/" + "0".repeat(64) + "/' repodata.json");
+    assertThat(get("auto", "kubernetes-1.34", ""))
+        .startsWith("exit 1")
+        .contains("wrong checksum", "Next: lab/lab up --source compile");
+    assertThat(cached()).isEmpty();
+
+    run(publish);
+    assertThat(get("auto", "kubernetes-1.34", ""))
+        .startsWith("exit 0")
+        .contains("404", "kubernetes from conda-forge");
+    assertThat(cached()).containsExactly("kubernetes-1.34-conda");
+  }
+
+  @Test
+  void aStalledCondaChannelIsGivenUp() throws Exception {
+    assumeTrue(LocalHost.has("micromamba"), "micromamba is not installed");
+
+    assertThat(get("distribution", "kubernetes-1.34", "server+=/stalled"))
+        .startsWith("exit 1")
+        .contains("too slow", "Next: lab/lab up --source compile");
+  }
+
+  /// Gets the groups as `lab/lab up` does, but stops where it would start to compile.
+  private String get(String source, String groups, String setup) throws Exception {
+    return run(
+        """
+        set -eo pipefail
+        LAB_DIR=$lab KUBEGRAFT_CACHE=$HOME/cache ERA_GROUPS=(%s)
+        for f in common era left cache sources; do . "$lab/lib/$f.sh"; done
+        go_get() { echo "to compile: ${TO_COMPILE[*]}"; exit; }
+        source_choose %s
+        %s
+        echo "{mirrored_channels: {conda-forge: ['$server/conda-forge']}}" >~/.condarc
+        get_binaries
+        """
+            .formatted(groups, source, setup));
+  }
+
+  private List<String> cached() throws Exception {
+    return run("ls ../cache | sed -nE 's/-[0-9a-f]{12}$//p'").lines().skip(1).toList();
   }
 
   @Test
@@ -106,7 +216,7 @@ class DownloadTest {
             run(
                 """
                 . "$lab/lib/left.sh"
-                LAB_DOWNLOAD='' CACHE=$PWD
+                CACHE=$PWD
                 mkdir runc-1.4-0
                 left_of runc-1.4-0 crictl-1 cni-plugins-1 kubernetes-1.35-0
                 left_in_words
@@ -145,7 +255,7 @@ class DownloadTest {
 
   private String download(String group) throws Exception {
     return run(
-        "mkdir ../%1$s ../%1$s.work; \"$lab/make/download.sh\" %1$s ../%1$s ../%1$s.work"
+        "mkdir ../%1$s ../%1$s.work; \"$lab/make/binaries/releases.sh\" %1$s ../%1$s ../%1$s.work"
             .formatted(group));
   }
 
@@ -168,6 +278,10 @@ class DownloadTest {
                 address + "/k8s",
                 "github_url",
                 address + "/github",
+                "server",
+                address,
+                "HOME",
+                folder.toString(),
                 "no_proxy",
                 "127.0.0.1"));
     Process process = builder.start();
