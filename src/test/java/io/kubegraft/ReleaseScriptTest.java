@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,25 +14,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The gates of `dist/release`, with real git and gpg, in a repository whose tests and build are a
 /// line each.
+@Tag("integration")
 class ReleaseScriptTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void aRepositoryWhoseFiguresAreMeasured() throws Exception {
+  void aRepository() throws Exception {
     assumeTrue(sh("command -v git gpg").contains("gpg"), "git or gpg is not on this machine");
     assertThat(
             sh(
                 """
                 git init -q; git config user.name test; git config user.email test@example.org
-                mkdir -p dist docs src/main bin
+                mkdir -p .ci dist src/main bin
                 cp "$CHECKOUT"/dist/{release,twice,start} dist/; cp "$CHECKOUT/pom.xml" .
                 printf 'target\\n.gnupg\\n' >.gitignore; echo one >src/main/program
-                echo '[ "$1" = --all ] && eval "$TESTS"' >test
+                echo 'OneIT passed 1234abcd 61' >.ci/stories.tsv
+                echo 'case $* in --list) cat .ci/stories.tsv ;; "--all --pending") eval "$TESTS" ;; *) false ;; esac' >test
                 echo 'cd "$1" && sha256sum -c SHA256SUMS' >dist/test
                 echo 'mkdir -p target/dist; cd target/dist; { grep -m1 "<version>" ../../pom.xml; $MORE; } >package; sha256sum package >SHA256SUMS' >bin/mvn
                 printf 'IMPLEMENTOR="Eclipse Adoptium"\\nJAVA_VERSION="25"\\n' >release; touch bin/javac
                 chmod +x bin/javac test dist/test bin/mvn; git add .; git commit -qm program
-                echo "Measured at commit $(git rev-parse --short HEAD), on" >docs/tested.md; git add .; git commit -qm figures
                 """))
         .endsWith("exit 0");
   }
@@ -50,6 +52,19 @@ class ReleaseScriptTest {
     assertThat(sh("dist/release 9.8.7")).contains("released already").endsWith("exit 1");
   }
 
+  @Test
+  void resultsSurviveAFailedAttemptAndTheNotesNameTheCommitOfEachStory() throws Exception {
+    assertThat(
+            sh(
+                """
+                TESTS='echo TwoIT passed 5678abcd 62 >>.ci/stories.tsv; false' dist/release 9.8.7 || :
+                echo fixed >src/main/program; git commit -qm fix src
+                dist/release 9.8.7; cat target/release/9.8.7/RELEASE-NOTES.md; git show v9.8.7:.ci/stories.tsv
+                """))
+        .contains("| OneIT | 1234abcd | 61 |\n| TwoIT | 5678abcd | 62 |")
+        .endsWith("TwoIT passed 5678abcd 62\nexit 0");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -58,7 +73,7 @@ class ReleaseScriptTest {
           """
           dist/release v9                                                    | three numbers
           touch new; dist/release 9.8.7                                      | not committed
-          echo two >src/main/program; git commit -qam x; dist/release 9.8.7  | since its figures were measured
+          echo TwoIT pending >>.ci/stories.tsv; dist/release 9.8.7           | TwoIT pending
           TESTS=false dist/release 9.8.7                                     | a test has failed
           TESTS='git commit -q --allow-empty -m x' dist/release 9.8.7        | a newer commit
           MORE=pwd dist/release 9.8.7                                        | two builds of this commit differ

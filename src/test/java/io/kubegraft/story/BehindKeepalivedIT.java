@@ -40,7 +40,7 @@ class BehindKeepalivedIT {
     // The other new host doesn't know yet what its repository has: it gets copies.
     lab.must("k8s-node2", "apt-get update -q");
     try (VirtualAddress address = new VirtualAddress(lab)) {
-      Kills growing = new Kills(kubegraft, elsewhere);
+      Kills growing = new Kills(KillPoints.ADDRESS_SHARING, kubegraft, elsewhere);
       growing.until("apply", "--yes", "-i", inventory);
 
       assertThat(growing.kinds()).contains("join", "haproxy", "share-address");
@@ -63,7 +63,7 @@ class BehindKeepalivedIT {
           .contains("is on more than one host: k8s-node1, k8s-node3");
       lab.must("k8s-node3", "ip link del split");
 
-      Kills leaving = new Kills(kubegraft, elsewhere);
+      Kills leaving = new Kills(KillPoints.ADDRESS_RELEASE, kubegraft, elsewhere);
       leaving.until("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four);
 
       assertThat(leaving.kinds()).contains("leave-address", "haproxy", "stop", "etcd-remove");

@@ -72,8 +72,9 @@ abstract class CareStory {
     return kubegraft(lab, here).start(command(lab, words)).await(Duration.ofMinutes(20));
   }
 
-  private static Kills kills(Lab lab) {
-    return new Kills(kubegraft(lab, here), kubegraft(lab, there));
+  private static Kills kills(Lab lab, KillPoints asService, KillPoints inPod) {
+    return new Kills(
+        lab.isOfKubeadm() ? inPod : asService, kubegraft(lab, here), kubegraft(lab, there));
   }
 
   private static String backUp(Lab lab) {
@@ -146,7 +147,7 @@ abstract class CareStory {
     String[] undoing = command(lab, "restore", undo, "--confirm", name(lab));
     kubegraft(lab, here).killedAfter("etcd-swap", undoing);
     assertThat(run(lab, "status").said()).contains("kubegraft restore " + undo);
-    kills(lab).until(undoing);
+    kills(lab, KillPoints.RESTORE, KillPoints.STACKED_RESTORE).until(undoing);
 
     assertThat(lab.kubectl("get", "namespaces,configmaps"))
         .contains("later")
@@ -234,7 +235,7 @@ abstract class CareStory {
       Kubegraft kubegraft = kubegraft(lab, here);
       LocalProgram.Running running = kubegraft.start(command(lab, "defrag", "--yes"));
       kubegraft.awaitEvent(running, "step-progress", "defrag", "defragmenting");
-      Lab.until(
+      Lab.catchMoment(
           "a member was stopped",
           LIMIT,
           () ->
@@ -280,7 +281,8 @@ abstract class CareStory {
                 .contains(verdict, "kubegraft replace " + host + " " + host));
 
     if (killed) {
-      kills(lab).until(command(lab, "replace", host, host, "--yes"));
+      kills(lab, KillPoints.REBUILD, KillPoints.STACKED_REBUILD)
+          .until(command(lab, "replace", host, host, "--yes"));
     } else {
       run(lab, "replace", host, host, "--yes").mustBeOk();
     }

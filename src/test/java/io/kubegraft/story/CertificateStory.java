@@ -105,7 +105,11 @@ abstract class CertificateStory {
     assertThat(kubegraft.run("recover", "--plan", "-i", "examples/1-start.ini").oneLine())
         .contains("looks like a lost quorum");
 
-    new Kills(kubegraft, new Kubegraft(lab, there)).until(certs("renew", "--yes"));
+    new Kills(
+            lab.isOfKubeadm() ? KillPoints.STACKED_REVIVAL : KillPoints.REVIVAL,
+            kubegraft,
+            new Kubegraft(lab, there))
+        .until(certs("renew", "--yes"));
 
     assertWorks(lab);
   }

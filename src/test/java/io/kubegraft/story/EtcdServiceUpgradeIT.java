@@ -52,7 +52,7 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
 
       lab.must("k8s-node1", "sed -i /ETCD_FEATURE_GATES/d /etc/etcd.env");
       lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
-      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
+      Kills kills = new Kills(KillPoints.ETCD_UPGRADE, kubegraft, kubegraft(lab, there));
       kills.until(upgrade);
 
       assertThat(kills.kinds()).contains("new-etcd", "control-plane");
@@ -63,15 +63,6 @@ class EtcdServiceUpgradeIT extends UpgradeWithEtcd {
           .contains("etcdctl version: 3.6")
           .doesNotContain("kubegraft");
     }
-  }
-
-  @Test
-  void aSingleControlPlaneWithItsOnlyMemberArrives(Lab lab) {
-    lab.ofEra(FROM, false);
-    lab.must("k8s-node1", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env && systemctl restart etcd");
-    acceptCgroup1(lab, "/etc/kubernetes/kubelet-config.yaml", lab.nodes());
-
-    aSingleControlPlaneArrives(lab, "examples/1-start.ini");
   }
 
   private static String follow(Lab lab, String advice) {

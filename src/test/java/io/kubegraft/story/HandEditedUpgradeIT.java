@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of kubeadm that its people have changed by hand. The upgrade can be stopped before it
 /// begins, loses none of their changes, and kubeadm can go on afterwards.
-@Story(minutes = 9, covers = "Losses|KeptKubeletConfig|KubeadmPermission|SecondManifests")
+@Story(
+    minutes = 9,
+    covers =
+        "Losses|KeptKubeletConfig|KubeadmPermission|SecondManifests|MemberUpgrade|ControlPlaneUpgrade")
 class HandEditedUpgradeIT extends UpgradeWithEtcd {
   private static final String CONFIG = "/var/lib/kubelet/config.yaml";
   private static final String MANIFESTS = "/etc/kubernetes/manifests/";
@@ -45,10 +48,14 @@ class HandEditedUpgradeIT extends UpgradeWithEtcd {
       assertThat(stopped.oneLine()).contains("maxPods", ANONYMOUS, APPROVAL, TAKE_SHARED);
       assertThat(state(lab)).isEqualTo(before);
 
-      kubegraft.run(upgrade(inventory)).mustBeOk();
+      // No oracle: the only member and the only API server are down while they restart.
+      lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
+      Kills kills = new Kills(KillPoints.SINGLE_UPGRADE, kubegraft, kubegraft(lab, there));
+      kills.until(upgrade(inventory));
+      assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
     }
 
-    assertThat(lab.version()).startsWith("v1.35.");
+    assertArrived(lab, kubegraft, inventory, "the only voter is up");
     assertThat(maxPods(lab)).isEqualTo("77");
     assertThat(schedulersContainers(lab)).contains("ours=true");
     assertThat(lab.kubectl("get", "clusterrolebindings", "-oname")).doesNotContain(APPROVAL);
@@ -65,6 +72,8 @@ class HandEditedUpgradeIT extends UpgradeWithEtcd {
 
     lab.must(Lab.CONTROL_PLANE, TAKE_SHARED);
     Lab.until("the ConfigMap's maxPods", Duration.ofMinutes(2), () -> maxPods(lab).equals("110"));
+
+    theOnlyApiServerIsWaitedFor(lab, inventory);
   }
 
   private static void aSidecarIsRefusedUntilItIsAPatch(Lab lab, Supplier<LocalProgram.Ended> run) {
@@ -128,5 +137,17 @@ class HandEditedUpgradeIT extends UpgradeWithEtcd {
               """));
     }
     return state.toString();
+  }
+
+  /// As after a run that was cut off when it had just ended that server.
+  private void theOnlyApiServerIsWaitedFor(Lab lab, String inventory) {
+    lab.must(Lab.CONTROL_PLANE, "systemctl stop kubelet && kill -KILL $(pgrep -x kube-apiserver)");
+    try (Served _ = mirror(lab)) {
+      LocalProgram.Running next = kubegraft(lab, here).start(upgrade(inventory));
+      Lab.until("its note", Duration.ofMinutes(1), () -> next.said().contains("may be restarting"));
+      lab.must(Lab.CONTROL_PLANE, "systemctl start kubelet");
+
+      assertThat(next.await().mustBeOk()).contains("Kubernetes v1.35");
+    }
   }
 }

@@ -24,7 +24,8 @@ class KilledEverywhereIT {
     Path inventory = folder.resolve("inventory.ini");
     LocalProgram.write(
         inventory, LabInventories.grown(THREE, THREE, List.of("k8s-node4", "k8s-node5")));
-    Kills kills = new Kills(new Kubegraft(lab, state), new Kubegraft(lab, other));
+    Kills kills =
+        new Kills(KillPoints.GROWTH, new Kubegraft(lab, state), new Kubegraft(lab, other));
     try (Oracle _ = new Oracle(lab)) {
       kills.until("apply", "--yes", "-i", inventory.toString());
     }

@@ -4,142 +4,132 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
-/// Ends runs without warning, each at another moment: when a kind of step begins, in its middle, or
-/// right after it. The next run is started from another state folder, as from another machine, and
-/// goes on.
+/// Kills a command once in each step kind of its {@link KillPoints}, and resumes it from another
+/// state directory, as from another machine.
 ///
-/// All moments of a story take long, so each commit has its own {@link #OF_EACH}th part of them.
-/// What was chosen is printed; `-Dkubegraft.kills=N` chooses the same again,
-/// `-Dkubegraft.kills=all` all.
+/// The version selects the moment within each step, so a fix meets the same kills as the failure
+/// did. `-Dkubegraft.kills=TEXT` selects other moments, and `all` every moment of every kind.
 final class Kills {
-  private static final String PROPERTY = "kubegraft.kills";
-  private static final int OF_EACH = 7;
+  private static final String SEED =
+      System.getProperty("kubegraft.kills", Checkout.CURRENT.version());
 
-  /// Into a step that has just begun.
-  private static final int MOMENT_MS = 400;
+  /// The longest delay of a kill after a step has started.
+  private static final int DELAY_MS = 400;
 
+  enum Moment {
+    STARTED,
+    PROGRESS,
+    DONE;
+
+    static Moment of(String seed, String kind) {
+      return values()[random(seed, kind).nextInt(values().length)];
+    }
+  }
+
+  private record Point(String kind, Moment moment) {
+    static Optional<Point> of(String line) {
+      JsonNode event = Kubegraft.json(line);
+      return Stream.of(Moment.values())
+          .filter(moment -> event.path("event").asText().equalsIgnoreCase("step-" + moment))
+          .findFirst()
+          .map(moment -> new Point(event.path("kind").asText(), moment));
+    }
+
+    @Override
+    public String toString() {
+      return kind + " " + moment;
+    }
+  }
+
+  private final KillPoints points;
   private final Kubegraft here;
   private final Kubegraft there;
-  private final boolean all;
-  private final String seed;
-  private final Random random;
-  private final int first;
-  private final Set<String> passed = new LinkedHashSet<>();
-  private final List<String> killedAt = new ArrayList<>();
+  private final Set<String> kinds = new LinkedHashSet<>();
+  private final Set<Point> killedAt = new LinkedHashSet<>();
 
-  Kills(Kubegraft here, Kubegraft there) {
+  Kills(KillPoints points, Kubegraft here, Kubegraft there) {
+    this.points = points;
     this.here = here;
     this.there = there;
-    this.seed =
-        System.getProperty(PROPERTY, Long.toString(Commit.in(LocalProgram.CHECKOUT).seed()));
-    this.all = seed.equals("all");
-    this.random = new Random(all ? 0 : Long.parseLong(seed));
-    this.first = random.nextInt(OF_EACH);
   }
 
-  /// Ends one run after this event of this kind of step.
-  static void once(Kubegraft kubegraft, String event, String kind, String... words) {
-    LocalProgram.Running running = kubegraft.start(words);
-    kubegraft.awaitEvent(running, event, kind, "");
-    running.signal("KILL");
-    assertThat(running.await().exit()).as("killed at %s of %s", event, kind).isEqualTo(137);
-  }
-
-  /// Starts it again and again until one comes to its end, which must be a good one.
-  ///
-  /// @return what the last one said
+  /// Reruns the command until it exits by itself, which must be with success.
   LocalProgram.Ended until(String... words) {
     LocalProgram.Ended ended = last(Optional.empty(), words).await();
-    System.out.printf("killed at %s (-D%s=%s)%n", killedAt, PROPERTY, seed);
+    System.out.printf("killed at %s (-Dkubegraft.kills=%s)%n", killedAt, SEED);
     assertThat(ended.exit()).as("after kills at %s: %s", killedAt, ended).isEqualTo(0);
     assertThat(killedAt).isNotEmpty();
+    assertThat(kinds).as("the step kinds of %s", points).containsAll(points.kinds());
     return ended;
   }
 
-  /// The same until a step of this kind begins.
-  ///
-  /// @return that run, which goes on
+  /// Reruns the command until a step of this kind starts, and returns that run.
   LocalProgram.Running upTo(String kind, String... words) {
-    return last(Optional.of(kind + " begun"), words);
+    return last(Optional.of(new Point(kind, Moment.STARTED)), words);
   }
 
-  private LocalProgram.Running last(Optional<String> goal, String... words) {
-    for (int run = 0; ; run++) {
-      Kubegraft kubegraft = run % 2 == 0 ? here : there;
-      LocalProgram.Running running = kubegraft.start(words);
-      Optional<String> moment = moment(kubegraft, running, goal);
-      if (moment.isEmpty() || moment.equals(goal)) {
-        return running;
-      }
-      running.signal("KILL");
-      running.await();
-      killedAt.add(moment.get());
-    }
-  }
-
-  /// Kinds of steps that began and were not yet done by an earlier run.
+  /// The step kinds that any of the runs has started.
   Set<String> kinds() {
-    Set<String> kinds = new LinkedHashSet<>();
-    passed.forEach(moment -> kinds.add(moment.split(" ")[0]));
     return kinds;
   }
 
-  /// Waits for one that is chosen, or the goal; empty if the run ends before.
-  private Optional<String> moment(
-      Kubegraft kubegraft, LocalProgram.Running running, Optional<String> goal) {
-    List<String> chosen = new ArrayList<>();
-    int[] read = {0};
-    Lab.until(
-        "a moment to kill " + running.command(),
-        Duration.ofMinutes(10),
-        () -> {
-          boolean ended = !running.process().isAlive();
-          List<JsonNode> journal = kubegraft.journalSoFar();
-          while (chosen.isEmpty() && read[0] < journal.size()) {
-            name(journal.get(read[0]++))
-                .filter(it -> goal.equals(Optional.of(it)) || isChosen(it, journal.getFirst()))
-                .ifPresent(chosen::add);
-          }
-          return ended || !chosen.isEmpty();
-        });
-    if (chosen.isEmpty() || !running.process().isAlive()) {
-      return Optional.empty();
-    }
-    if (chosen.getFirst().endsWith("begun")) {
-      pause(random.nextInt(MOMENT_MS));
-    }
-    return Optional.of(chosen.getFirst());
-  }
-
-  private static void pause(int millis) {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private LocalProgram.Running last(Optional<Point> goal, String... words) {
+    while (true) {
+      Kubegraft kubegraft = killedAt.size() % 2 == 0 ? here : there;
+      LocalProgram.Running running = kubegraft.start(words);
+      Optional<Point> point =
+          kubegraft
+              .tail()
+              .await(
+                  running.process(),
+                  "a moment to kill " + running.command(),
+                  Duration.ofMinutes(20),
+                  line ->
+                      Point.of(line)
+                          .filter(it -> goal.equals(Optional.of(it)) || isDue(it))
+                          .isPresent())
+              .flatMap(Point::of);
+      boolean killed = point.isPresent() && !point.equals(goal) && kill(running, point.get());
+      kubegraft
+          .tail()
+          .newLines()
+          .forEach(line -> Point.of(line).ifPresent(it -> kinds.add(it.kind())));
+      if (!killed) {
+        return running;
+      }
     }
   }
 
-  private boolean isChosen(String moment, JsonNode runStarted) {
-    // A plan with few kinds of steps has few moments, and must be killed once, too.
-    int kinds = Set.copyOf(runStarted.at("/plan/steps").findValuesAsText("kind")).size();
-    int ofEach = killedAt.isEmpty() ? Math.min(OF_EACH, kinds) : OF_EACH;
-    return passed.add(moment) && (all || passed.size() % ofEach == first % ofEach);
+  /// A step that reports no progress is killed when it is done.
+  private boolean isDue(Point point) {
+    if (SEED.equals("all")) {
+      return !killedAt.contains(point);
+    }
+    return points.kinds().contains(point.kind())
+        && killedAt.stream().noneMatch(it -> it.kind().equals(point.kind()))
+        && point.moment().compareTo(Moment.of(SEED, point.kind())) >= 0;
   }
 
-  private static Optional<String> name(JsonNode line) {
-    String kind = line.path("kind").asText();
-    return switch (line.path("event").asText()) {
-      case "step-started" -> Optional.of(kind + " begun");
-      case "step-progress" -> Optional.of(kind + " at work");
-      case "step-done" -> Optional.of(kind + " done");
-      default -> Optional.empty();
-    };
+  /// False if the run exited first.
+  private boolean kill(LocalProgram.Running running, Point point) {
+    if (point.moment() == Moment.STARTED) {
+      try {
+        Thread.sleep(random(SEED, point.kind()).nextInt(DELAY_MS));
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+    running.process().destroyForcibly();
+    return running.await().exit() == 128 + 9 && killedAt.add(point);
+  }
+
+  private static SplittableRandom random(String seed, String kind) {
+    return new SplittableRandom((seed + " " + kind).hashCode());
   }
 }

@@ -97,7 +97,32 @@ class KubeadmChainIT {
 
   @Test
   @Order(5)
-  void aControlPlaneJoinsAndIsReplaced(Lab lab) {
+  void itsCaIsRotatedAndTheOldCredentialIsRefused(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = inventory("k8s-node1");
+    lab.must(
+        "k8s-node1",
+        """
+        for part in certificate key; do sed -n "s/.*client-$part-data: //p" /etc/kubernetes/admin.conf | base64 -d; done >/root/old.pem
+        cp /etc/kubernetes/pki/ca.crt /root/old-ca.crt
+        """);
+    String withOldCredential =
+        "curl -sk -o /dev/null -w %{http_code} --cert /root/old.pem https://127.0.0.1:6443/api";
+
+    kubegraft.run("certs", "rotate", "ca", "--yes", "-i", inventory).mustBeOk();
+    assertThat(lab.must("k8s-node1", withOldCredential)).isEqualTo("200");
+    kubegraft.run("certs", "rotate", "ca", "--finish", "--yes", "-i", inventory).mustBeOk();
+
+    assertThat(lab.must("k8s-node1", withOldCredential)).isEqualTo("401");
+    assertThat(lab.must("k8s-node4", "cat /etc/kubernetes/pki/ca.crt"))
+        .doesNotContain(lab.must("k8s-node1", "cat /root/old-ca.crt"));
+    assertThat(lab.kubectl("get", "--raw", "/api/v1/nodes/k8s-node4/proxy/healthz"))
+        .isEqualTo("ok");
+  }
+
+  @Test
+  @Order(6)
+  void aControlPlaneJoinsAndItsReplacementIsStaged(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     kubegraft
         .run(
@@ -109,7 +134,56 @@ class KubeadmChainIT {
     kubegraft.run("replace", "k8s-node2", "k8s-node3", "--stage", "--yes", "-i", all).mustBeOk();
     assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node2", "k8s-node4");
     lab.must("k8s-node3", "kubelet --version && test ! -e /etc/kubernetes/pki/ca.key");
-    kubegraft.watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all).ended().mustBeOk();
+  }
+
+  @Test
+  @Order(7)
+  void aStagedUpgradeDisturbsNothingAndThenCopiesNothingMore(Lab lab, @TempDir Path releases) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
+    NextMinor upgrade =
+        new NextMinor(lab, kubegraft, "1.36", releases, inventory("k8s-node1", "k8s-node2"));
+    String before = Staging.whatRuns(lab);
+
+    String advised =
+        kubegraft
+            .run(upgrade.command("--stage"))
+            .mustBeOk()
+            .lines()
+            .filter(line -> line.contains("kubegraft upgrade"))
+            .toList()
+            .getLast()
+            .replaceAll(".*kubegraft | +#.*", "");
+    assertThat(Staging.whatRuns(lab)).isEqualTo(before);
+    assertThat(Staging.hosts(kubegraft, all)).contains("k8s-node1");
+    kubegraft.run((advised + " --yes").split(" ")).mustBeOk();
+
+    assertThat(kubegraft.journal())
+        .filteredOn(event ->
+            event.path("event").asText().equals("step-done")
+                && event.path("kind").asText().matches("release|programs|images"))
+        .hasSize(5)
+        .extracting(event -> event.required("detail").asText())
+        .allMatch(detail -> detail.matches("no change needed|0 .*"));
+    assertThat(Staging.hosts(kubegraft, all)).containsExactly("k8s-node3");
+    upgrade.assertUpgraded("k8s-node1", "1.35");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "pods", "-ojsonpath={..spec..image}"))
+        .contains("coredns:v1.14.");
+    assertThat(lab.kubectl("get", "nodes", "-ojsonpath={..containerRuntimeVersion}"))
+        .as("containerd from a package stays; k8s-node2 has a copy")
+        .matches("\\S+/2\\.2\\S+ \\S+/2\\.3\\S+ \\S+/2\\.2\\S+");
+    assertThat(new KubeadmPlan(lab, "kubeadm").said()).contains("Cluster version: 1.36.");
+  }
+
+  @Test
+  @Order(8)
+  void theHostThatWasStagedBeforeTheUpgradeJoinsWithTheNewVersion(Lab lab) {
+    String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
+
+    new Kubegraft(lab, state)
+        .watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all)
+        .ended()
+        .mustBeOk();
 
     assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node3", "k8s-node4");
     assertThat(members(lab)).hasLineCount(2).contains("k8s-node1", "k8s-node3");
@@ -117,24 +191,14 @@ class KubeadmChainIT {
     assertThat(lab.must("k8s-node4", "cat /etc/nginx/nginx.conf"))
         .contains("10.200.70.13:6443")
         .doesNotContain("10.200.70.12");
+    assertThat(lab.kubectl("get", "node", "k8s-node3")).contains(" Ready ", "v1.36.");
+    String binaries =
+        "cd /usr/bin && cksum kubelet kubeadm kubectl containerd ctr runc /opt/cni/bin/*";
+    assertThat(lab.must("k8s-node3", binaries)).isEqualTo(lab.must("k8s-node1", binaries));
   }
 
   @Test
-  @Order(6)
-  void itIsUpgraded(Lab lab, @TempDir Path releases) {
-    List<String> containerd =
-        new NextMinor(lab, state, releases)
-            .upgrade(inventory("k8s-node1", "k8s-node3"), "k8s-node1");
-
-    assertThat(containerd)
-        .as("one from a package stays; k8s-node3 has a copy")
-        .map(version -> version.substring(0, 3))
-        .containsExactly("2.2", "2.3", "2.2");
-    assertThat(new KubeadmPlan(lab, "kubeadm").said()).contains("Cluster version: 1.36.");
-  }
-
-  @Test
-  @Order(7)
+  @Order(9)
   void itsCertificatesAreRenewed(Lab lab) {
     String serial =
         "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
@@ -150,7 +214,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(8)
+  @Order(10)
   void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
     lab.off("k8s-node3");
 

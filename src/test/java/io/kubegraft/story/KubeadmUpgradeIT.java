@@ -50,7 +50,7 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
 
     try (Served _ = mirror(lab);
         Oracle _ = new Oracle(lab)) {
-      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
+      Kills kills = new Kills(KillPoints.STACKED_UPGRADE, kubegraft, kubegraft(lab, there));
       assertThat(kills.until(upgrade(inventory)).oneLine())
           .contains("k8s-node2:/usr/local/bin/kubeadm");
 
@@ -70,16 +70,6 @@ class KubeadmUpgradeIT extends UpgradeWithEtcd {
 
     assertThat(lab.must("k8s-node6", "kubelet --version; cat /etc/kubernetes/manifests/etcd.yaml"))
         .contains("Kubernetes v1.35", "/etcd:3.6.");
-  }
-
-  @Test
-  void aSingleControlPlaneWithItsOnlyMemberArrives(Lab lab) {
-    lab.ofEra(FROM, true);
-    String inventory = inventory(List.of(Lab.CONTROL_PLANE));
-    acceptCgroup1AsAdvised(lab, inventory);
-
-    aSingleControlPlaneArrives(lab, inventory);
-    theOnlyApiServerIsWaitedFor(lab, inventory);
   }
 
   /// Only kube-proxy is behind, and has a feature gate that 1.35 no longer knows. The run that sets

@@ -108,12 +108,6 @@ final class Kubegraft {
     return watched;
   }
 
-  /// From the lab's start to three control planes, three members of etcd and three workers.
-  void growToThreeOfEach() {
-    lab.anew();
-    apply(0, "-i", "examples/4-add-etcd.ini");
-  }
-
   /// As soon as the member on this host has noticed that the others are gone.
   void recover(String host, String inventory) {
     Lab.until(
@@ -140,38 +134,28 @@ final class Kubegraft {
     assertThat(running.await().exit()).isEqualTo(128 + 9);
   }
 
-  /// What the run that was just started has written down so far.
-  List<JsonNode> journalSoFar() {
-    return linesOfThisRun().map(Kubegraft::json).toList();
-  }
-
-  /// Whole lines of the journal; one that is being written is left for later.
-  private Stream<String> linesOfThisRun() {
-    return runs().stream()
-        .filter(folder -> !before.contains(folder))
-        .map(folder -> LocalProgram.read(folder.resolve("events.jsonl")))
-        .flatMap(text -> text.substring(0, text.lastIndexOf('\n') + 1).lines());
+  /// The journal of the run that was just started, from its first line.
+  JournalTail tail() {
+    return new JournalTail(() ->
+        runs().stream()
+            .filter(run -> !before.contains(run))
+            .findFirst()
+            .map(run -> run.resolve("events.jsonl")));
   }
 
   /// Waits until the journal of the run that was just started has such a line.
   void awaitEvent(LocalProgram.Running running, String event, String kind, String text) {
-    Lab.until(
-        event + " of " + kind,
-        Duration.ofMinutes(3),
-        () -> {
-          boolean ended = !running.process().isAlive();
-          boolean found =
-              linesOfThisRun()
-                  .anyMatch(line ->
-                      line.contains("\"event\":\"" + event + "\"")
-                          && line.contains("\"kind\":\"" + kind + "\"")
-                          && line.contains(text));
-          if (ended && !found) {
-            throw new AssertionError(
-                "ended before " + event + " of " + kind + ": " + running.said());
-          }
-          return found;
-        });
+    String what = event + " of " + kind;
+    tail()
+        .await(
+            running.process(),
+            what,
+            Duration.ofMinutes(3),
+            line ->
+                line.contains("\"event\":\"" + event + "\"")
+                    && line.contains("\"kind\":\"" + kind + "\"")
+                    && line.contains(text))
+        .orElseThrow(() -> new AssertionError("ended before " + what + ": " + running.said()));
   }
 
   /// Folders of runs that have a journal.

@@ -5,7 +5,6 @@ package io.kubegraft.story;
 class KubesprayCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {
-    lab.anew();
-    kubegraft.run("apply", "--yes", "-i", inventory(lab, "k8s-node4", "k8s-node5")).mustBeOk();
+    GrownSnapshot.bootWithSpareHost(lab, kubegraft);
   }
 }

@@ -5,7 +5,7 @@ package io.kubegraft.story;
 class KubesprayCertificatesIT extends CertificateStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {
-    kubegraft.growToThreeOfEach();
+    GrownSnapshot.boot(lab, kubegraft);
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -16,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The life of a cluster of Kubespray: each command once, without faults. It grows to three control
-/// planes, three etcd members and three workers, and is upgraded when it is small again.
+/// The life of a cluster of Kubespray: each command once. It grows to three control planes, three
+/// etcd members and three workers, and is upgraded when it is small again. It starts on Kubernetes
+/// 1.34, because 1.35 hides how older kubelets restart.
 @Story(minutes = 25)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayChainIT {
@@ -33,7 +36,7 @@ class KubesprayChainIT {
   @Test
   @Order(1)
   void whoeverStandsFirstInAGroupThePlanIsTheSame(Lab lab, @TempDir Path folder) {
-    lab.anew();
+    lab.ofEra(Lab.PREBUILT, false);
     Kubegraft kubegraft = new Kubegraft(lab, state);
     Path newcomersFirst = folder.resolve("newcomers-first.ini");
     LocalProgram.write(
@@ -155,6 +158,37 @@ class KubesprayChainIT {
     assertThat(kubegraft.run("diagram", "-i", INVENTORY).mustBeOk()).contains("k8s-node3");
     assertThat(kubegraft.run("runs").mustBeOk())
         .contains(kubegraft.lastRun().getFileName().toString());
+    assertThat(kubegraft.run("runs", "show").mustBeOk()).contains("k8s-node3");
+    assertThat(
+            kubegraft
+                .with("DISPLAY", "")
+                .with("WAYLAND_DISPLAY", "")
+                .run("runs", "open")
+                .mustBeOk())
+        .contains("report.html");
+    assertThat(kubegraft.run("certs", "-i", INVENTORY).mustBeOk())
+        .contains("etcd-server", "k8s-node3");
+    assertThat(kubegraft.run("trust", "-y", "k8s-node6", "-i", INVENTORY).mustBeOk())
+        .contains("is known");
+    assertThat(kubegraft.run("explain", "KG-INPUT").mustBeOk()).contains("command line");
+    assertThat(kubegraft.run("completion", "bash").mustBeOk()).contains("--inventory");
+    assertThat(servedPage(lab, kubegraft)).contains(kubegraft.lastRun().getFileName().toString());
+  }
+
+  private static String servedPage(Lab lab, Kubegraft kubegraft) {
+    Pattern address = Pattern.compile("http://127\\.0\\.0\\.1:\\S+(?=\\s)");
+    LocalProgram.Running server = kubegraft.start("serve");
+    try {
+      Lab.until(
+          "the page's address", Duration.ofMinutes(1), () -> address.matcher(server.said()).find());
+      String url = address.matcher(server.said()).results().findFirst().orElseThrow().group();
+      return lab.in(Map.of(), List.of("curl", "-fsSL", "--noproxy", "*", "--cookie", "", url))
+          .await()
+          .mustBeOk();
+    } finally {
+      server.process().destroy();
+      server.await();
+    }
   }
 
   @Test
@@ -204,19 +238,50 @@ class KubesprayChainIT {
 
   @Test
   @Order(9)
-  void whatIsLeftIsUpgraded(Lab lab, @TempDir Path releases) {
-    // Each of the two nodes takes one pod of CoreDNS: the manual's advice lets its rollout begin.
-    lab.must(
-        "k8s-node2",
-        """
-        kubectl -n kube-system patch deployment coredns \
-          -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'
-        """);
+  void theOnlyControlPlaneAndMemberAreUpgraded(
+      Lab lab, @TempDir Path releases, @TempDir Path other) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = inventory(List.of("k8s-node2"));
+    // Kubespray up to v2.30 enables this API, which etcd 3.6 has removed.
+    lab.must("k8s-node2", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env && systemctl restart etcd");
+    UpgradeWithEtcd.acceptCgroup1(
+        lab, "/etc/kubernetes/kubelet-config.yaml", List.of("k8s-node2", "k8s-node4"));
+    NextMinor upgrade = new NextMinor(lab, kubegraft, "1.35", releases, inventory);
+    Lab.until(
+        "a healthy cluster",
+        Duration.ofMinutes(2),
+        () -> kubegraft.run("status", "-i", inventory).exit() == 0);
+
+    new Kills(KillPoints.ONLY_MEMBER_UPGRADE, kubegraft, new Kubegraft(lab, other))
+        .until(upgrade.command());
+
+    upgrade.assertUpgraded("k8s-node2", Lab.PREBUILT);
+    assertThat(lab.must("k8s-node2", "kubectl get configmap stored -o jsonpath={.data.written}"))
+        .isEqualTo("before");
+    UpgradeWithEtcd.assertEtcdUpgraded(kubegraft, inventory, "the only voter is up");
+  }
+
+  @Test
+  @Order(10)
+  void itsReleaseIsFetchedFromTheControlPlane(Lab lab, @TempDir Path fetched) {
+    new Kubegraft(lab, state)
+        .run(
+            "fetch",
+            "1.35",
+            "--into",
+            fetched.toString(),
+            "--from-node",
+            "k8s-node2",
+            "-i",
+            inventory(List.of("k8s-node2")))
+        .mustBeOk();
 
     assertThat(
-            new NextMinor(lab, state, releases)
-                .upgrade(inventory(List.of("k8s-node2")), "k8s-node2"))
-        .allMatch(containerd -> containerd.startsWith("2.3."));
+            LocalProgram.run(
+                    List.of(
+                        "sh", "-c", "cat \"$0\"/v1.35.*/*/kubelet | sha256sum", fetched.toString()))
+                .mustBeOk())
+        .isEqualTo(lab.must("k8s-node2", "sha256sum </usr/local/bin/kubelet"));
   }
 
   private static String inventory(List<String> controlPlanes) {

@@ -15,7 +15,7 @@ class KubesprayRotationIT extends RotationStory {
 
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {
-    kubegraft.growToThreeOfEach();
+    GrownSnapshot.boot(lab, kubegraft);
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /// The lab (lab/README.md), as the stories see it. There is one on a machine, so there is one here.
@@ -20,6 +21,10 @@ final class Lab {
       List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node4", "k8s-node5", "k8s-node6");
   static final String CONTROL_PLANE = "k8s-node1";
 
+  /// The era that stories take from distribution builds, as the demo does.
+  static final String PREBUILT = "1.34";
+
+  private static final int NO_SUCH_SNAPSHOT = 2;
   private static final String PROGRAM = "lab/lab";
 
   /// A cluster or a release is built when it is first needed.
@@ -75,7 +80,7 @@ final class Lab {
   /// The lab's program, once the lab is as a story expects it.
   private String program() {
     if (stale) {
-      up(List.of());
+      boot(List.of()).mustBeOk();
     }
     return PROGRAM;
   }
@@ -106,14 +111,15 @@ final class Lab {
 
   /// Another Kubernetes, for an upgrade; the first time it is built.
   void release(String minor, Path folder) {
-    LocalProgram.start(List.of(PROGRAM, "release", minor, folder.toString()), Map.of())
+    LocalProgram.start(
+            List.of(PROGRAM, "release", minor, folder.toString()), source(minor.equals(PREBUILT)))
         .await(BUILD)
         .mustBeOk();
   }
 
   /// Those of a folder of lab/programs; the first time they are built.
   void programs(String group, Path folder) {
-    LocalProgram.start(List.of(PROGRAM, "programs", group, folder.toString()), Map.of())
+    LocalProgram.start(List.of(PROGRAM, "programs", group, folder.toString()), source(false))
         .await(BUILD)
         .mustBeOk();
   }
@@ -178,24 +184,40 @@ final class Lab {
   }
 
   private void begin(String... options) {
-    up(List.of(options));
+    boot(List.of(options)).mustBeOk();
     changed = true;
   }
 
-  private void up(List<String> options) {
-    if (started.equals(Optional.of(options))) {
-      LocalProgram.run(List.of(PROGRAM, "reset")).mustBeOk();
-    } else {
-      started = Optional.empty();
-      LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
-      List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
-      up.addAll(options);
-      LocalProgram.start(up, Map.of()).await(BUILD).mustBeOk();
-      started = Optional.of(options);
+  /// The default cluster after `prepare`, which runs only if there is no such snapshot yet.
+  void fromSnapshot(String name, Runnable prepare) {
+    List<String> options = List.of("--snapshot", name);
+    LocalProgram.Ended booted = boot(options);
+    if (booted.exit() == NO_SUCH_SNAPSHOT) {
+      anew();
+      prepare.run();
+      LocalProgram.run(List.of(PROGRAM, "save", name)).mustBeOk();
+      booted = boot(options);
     }
-    stale = false;
+    booted.mustBeOk();
+    changed = true;
+  }
+
+  private LocalProgram.Ended boot(List<String> options) {
+    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+    List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
+    up.addAll(options);
+    LocalProgram.Ended ended =
+        LocalProgram.start(up, source(options.contains(PREBUILT))).await(BUILD);
+    started = Optional.of(options);
+    stale = ended.exit() != 0;
     used.clear();
     off.clear();
+    return ended;
+  }
+
+  /// Neither source contacts the official release sites.
+  private static Map<String, String> source(boolean prebuilt) {
+    return Map.of("KUBEGRAFT_LAB_SOURCE", prebuilt ? "distribution" : "compile");
   }
 
   boolean isOfKubeadm() {
@@ -371,7 +393,22 @@ final class Lab {
         .isEmpty();
   }
 
-  static void until(String what, Duration limit, java.util.concurrent.Callable<Boolean> condition) {
-    Awaitility.await(what).atMost(limit).pollInterval(Duration.ofMillis(50)).until(condition);
+  /// Most conditions start kubectl or kubegraft, and compete with the cluster for the processors.
+  static void until(String what, Duration limit, Callable<Boolean> condition) {
+    poll(what, limit, Duration.ofSeconds(1), condition);
+  }
+
+  /// For a story that must act while a brief state lasts.
+  static void catchMoment(String what, Duration limit, Callable<Boolean> condition) {
+    poll(what, limit, Duration.ofMillis(200), condition);
+  }
+
+  private static void poll(
+      String what, Duration limit, Duration interval, Callable<Boolean> condition) {
+    Awaitility.await(what)
+        .atMost(limit)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(interval)
+        .until(condition);
   }
 }

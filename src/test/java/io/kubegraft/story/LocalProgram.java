@@ -112,6 +112,8 @@ final class LocalProgram {
               .redirectInput(Path.of("/dev/null").toFile())
               .redirectOutput(out.toFile())
               .redirectError(err.toFile());
+      // A story selects its own lab.
+      builder.environment().remove("KUBEGRAFT_LAB_SOURCE");
       builder.environment().putAll(environment);
       return new Running(command, builder.start(), out, err);
     } catch (IOException e) {

@@ -3,40 +3,46 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// The upgrade of the chains.
+/// The upgrade of a chain.
 ///
-/// @param releases an empty folder
-record NextMinor(Lab lab, Path state, Path releases) {
-  /// @param controlPlane where kubectl is asked afterwards
-  /// @return the version of containerd on each node
-  List<String> upgrade(String inventory, String controlPlane) {
-    lab.release("1.36", releases);
+/// @param releases an empty directory
+record NextMinor(Lab lab, Kubegraft kubegraft, String minor, Path releases, String inventory) {
+  NextMinor {
+    lab.release(minor, releases);
     lab.spreadImages();
-    Kubegraft kubegraft = new Kubegraft(lab, state);
-    // The only worker's pods have nowhere to go while it is drained.
-    String[] upgrade = {
-      "upgrade", "--to=1.36", "--programs=" + releases, "--accept-pending", "--yes", "-i", inventory
-    };
+  }
 
-    kubegraft.run(upgrade).mustBeOk();
+  /// The only worker's pods have nowhere to go while it is drained.
+  String[] command(String... more) {
+    return Stream.concat(
+            Stream.of(
+                "upgrade",
+                "--to=" + minor,
+                "--programs=" + releases,
+                "--accept-pending",
+                "--yes",
+                "-i",
+                inventory),
+            Stream.of(more))
+        .toArray(String[]::new);
+  }
 
-    assertThat(lab.must(controlPlane, "kubectl get --raw /version")).contains("\"v1.36.");
+  /// @param controlPlane where kubectl runs
+  void assertUpgraded(String controlPlane, String previousMinor) {
+    String version = "v" + minor + ".";
+    assertThat(lab.must(controlPlane, "kubectl get --raw /version")).contains("\"" + version);
     assertThat(
             lab.must(
                 controlPlane,
-                "kubectl get nodes -o jsonpath='{range .items[*]}{..kubeletVersion}"
-                    + " {.spec.unschedulable};{end}'"))
-        .matches("(v1\\.36\\.\\d+ ;)+");
+                "kubectl get nodes -o jsonpath='{range .items[*]}{..kubeletVersion} {.spec.unschedulable};{end}'"))
+        .matches("(" + Pattern.quote(version) + "\\d+ ;)+");
     assertThat(
             lab.must(controlPlane, "kubectl -n kube-system get pods -o jsonpath={..spec..image}"))
-        .contains("kube-scheduler:v1.36.", "kube-proxy:v1.36.", "coredns:v1.14.")
-        .doesNotContain(":v1.35.");
-    assertThat(kubegraft.run(upgrade).mustBeOk()).contains("No changes");
-    return List.of(
-        lab.must(controlPlane, "kubectl get nodes -o jsonpath={..containerRuntimeVersion}")
-            .replace("containerd://", "")
-            .split(" "));
+        .contains("kube-scheduler:" + version, "kube-proxy:" + version)
+        .doesNotContain(":v" + previousMinor + ".");
+    assertThat(kubegraft.run(command()).mustBeOk()).contains("No changes");
   }
 }

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,12 +26,9 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
-/// Runs a {@link Story} if it is selected, hands it the lab, and keeps the logs of a failure. Where
-/// the machine can host no lab, stories are skipped with the reasons; with `KUBEGRAFT_LAB=required`
-/// that is a failure.
-///
-/// `-Dit.test=NAME` runs a story in any case, `-Dkubegraft.stories=all` all of them, and
-/// `-Dkubegraft.stories=rest` all that have not {@link Passed}.
+/// Gives a {@link Story} the lab, keeps the logs of a failure, and with `-Dkubegraft.record=true`
+/// adds its result to the {@link StoryResults}. Where the machine can't host a lab, stories are
+/// skipped with the reasons; with `KUBEGRAFT_LAB=required` they fail.
 final class OnLab
     implements ExecutionCondition,
         ParameterResolver,
@@ -38,50 +39,20 @@ final class OnLab
         TestWatcher {
   private static final ExtensionContext.Namespace OURS =
       ExtensionContext.Namespace.create(OnLab.class);
-  private static final Passed PASSED = new Passed(LocalProgram.CHECKOUT);
+
+  /// Read once: later commits are not what was built.
+  private static final Optional<String> COMMIT = Checkout.CURRENT.commit();
 
   // JUnit makes one of these for each class.
-  private String digest = "";
+  private Instant started = Instant.EPOCH;
   private boolean failed;
   private long testsPassed;
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    if (context.getTestMethod().isPresent()) {
-      return failed && isOrdered(context)
-          ? disabled("it builds on a test that has failed")
-          : enabled("");
-    }
-    String asked =
-        System.getProperty("kubegraft.stories", System.getProperty("it.test") == null ? "" : "all");
-    return switch (asked) {
-      case "all" -> enabled("");
-      case "rest" ->
-          PASSED.has(name(context)) ? disabled("it has passed with these files") : enabled("");
-      case "" ->
-          selection(context).chosen().contains(name(context))
-              ? enabled("")
-              : disabled("not selected for this commit; ./test --all runs it");
-      default ->
-          throw new IllegalArgumentException("-Dkubegraft.stories is all or rest, not " + asked);
-    };
-  }
-
-  private static Selection selection(ExtensionContext context) {
-    return context
-        .getRoot()
-        .getStore(OURS)
-        .computeIfAbsent(
-            "selection",
-            _ -> {
-              Selection selection =
-                  Selection.of(Selection.stories(), Commit.in(LocalProgram.CHECKOUT));
-              System.out.printf(
-                  "Stories of this commit: %s%nConcerned too, and left to ./test --all: %s%n",
-                  selection.chosen(), selection.left());
-              return selection;
-            },
-            Selection.class);
+    return failed && isOrdered(context)
+        ? disabled("it builds on a test that has failed")
+        : enabled("");
   }
 
   @Override
@@ -102,7 +73,7 @@ final class OnLab
   @Override
   public void beforeAll(ExtensionContext context) {
     held(context).lab();
-    digest = PASSED.digest(name(context));
+    started = Instant.now();
   }
 
   @Override
@@ -155,9 +126,32 @@ final class OnLab
         AnnotationSupport.findAnnotatedMethods(
                 context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN)
             .size();
-    if (!failed && context.getExecutionException().isEmpty() && testsPassed == tests) {
-      PASSED.add(name(context), digest);
+    boolean passed = !failed && context.getExecutionException().isEmpty();
+    // A run of only some of the tests can show a failure, but not a pass.
+    if (Boolean.getBoolean("kubegraft.record")
+        && held(context).there().isPresent()
+        && (!passed || testsPassed == tests)) {
+      record(name(context), passed);
     }
+  }
+
+  private void record(String story, boolean passed) {
+    if (COMMIT.isEmpty()
+        || !Checkout.CURRENT.changesSince(COMMIT.get()).equals(Optional.of(List.of()))) {
+      System.out.println(
+          "The result of " + story + " is not recorded: the sources are not those of one commit.");
+      return;
+    }
+    Instant now = Instant.now();
+    new StoryResults(Checkout.CURRENT)
+        .add(
+            new StoryResults.Result(
+                story,
+                passed,
+                Checkout.CURRENT.version(),
+                COMMIT.get(),
+                Duration.between(started, now).toSeconds(),
+                now.truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /// Its tests are the chapters of one story.

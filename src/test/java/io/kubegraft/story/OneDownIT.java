@@ -24,7 +24,7 @@ class OneDownIT {
 
   @BeforeAll
   static void grow(Lab lab) {
-    new Kubegraft(lab, state).growToThreeOfEach();
+    GrownSnapshot.boot(lab, new Kubegraft(lab, state));
   }
 
   @Test

@@ -63,7 +63,7 @@ final class Oracle implements AutoCloseable {
                     + "/*",
                 "io.kubegraft.story.Sampler",
                 folder.toString()));
-    Lab.until("a first sample", Duration.ofSeconds(20), () -> lines().size() > 1);
+    Lab.catchMoment("a first sample", Duration.ofSeconds(20), () -> lines().size() > 1);
   }
 
   /// As files that Java reads, made by openssl on the host where the certificates lie.
@@ -80,13 +80,7 @@ final class Oracle implements AutoCloseable {
                       host,
                       FILES
                           + "openssl pkcs12 -export -passout pass:stories -in $cert -inkey $key | base64")));
-      // Java trusts only certificates that the store marks as trusted, which keytool does.
-      Path trusted = folder.resolve("cas.p12");
-      Files.deleteIfExists(trusted);
-      String[] cas = lab.must(host, FILES + "cat $etcd $ca").split("(?=-----BEGIN)");
-      for (int i = 0; i < cas.length; i++) {
-        trust(trusted, "ca" + i, cas[i]);
-      }
+      Files.writeString(folder.resolve("cas.pem"), lab.must(host, FILES + "cat $etcd $ca"));
       return folder;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -102,27 +96,6 @@ final class Oracle implements AutoCloseable {
         .orElseThrow();
   }
 
-  private static void trust(Path store, String name, String certificate) {
-    Path file = store.resolveSibling(name + ".pem");
-    LocalProgram.write(file, certificate);
-    LocalProgram.run(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-importcert",
-                "-noprompt",
-                "-storetype",
-                "PKCS12",
-                "-keystore",
-                store.toString(),
-                "-storepass",
-                "stories",
-                "-alias",
-                name,
-                "-file",
-                file.toString()))
-        .mustBeOk();
-  }
-
   private List<String> lines() {
     String text = LocalProgram.read(sampler.out());
     // The last line may be half written.
@@ -135,7 +108,7 @@ final class Oracle implements AutoCloseable {
     if (!sampler.process().isAlive()) {
       throw new AssertionError("the oracle's own process ended: " + sampler.said());
     }
-    Lab.until("a last sample", Duration.ofSeconds(60), () -> lines().size() > seen);
+    Lab.catchMoment("a last sample", Duration.ofSeconds(60), () -> lines().size() > seen);
     sampler.signal("TERM");
     sampler.await(Duration.ofSeconds(10));
     judge(lines());

@@ -136,7 +136,8 @@ class OtherClustersIT {
     itGetsAnEndpoint(lab, kubegraft, elsewhere, three);
 
     try (Oracle _ = new Oracle(lab)) {
-      new Kills(kubegraft, elsewhere).until("apply", "--yes", "-i", three);
+      new Kills(KillPoints.STACKED_GROWTH, kubegraft, elsewhere)
+          .until("apply", "--yes", "-i", three);
     }
     assertWhole(kubegraft, three);
 
@@ -146,14 +147,14 @@ class OtherClustersIT {
         .contains("leads to 10.200.70.11, which is removed");
     nameLeadsTo(lab, "10.200.70.12");
     try (Oracle _ = new Oracle(lab)) {
-      new Kills(kubegraft, elsewhere).until(replace);
+      new Kills(KillPoints.STACKED_REPLACEMENT, kubegraft, elsewhere).until(replace);
     }
     assertThat(lab.must("k8s-node1", "ls -A /etc/kubernetes /var/lib/etcd 2>/dev/null || true"))
         .doesNotContain("manifests", "member");
     String others = controlPlanes("k8s-node2", "k8s-node3", "k8s-node6");
     assertWhole(kubegraft, others);
 
-    new Kills(kubegraft, elsewhere)
+    new Kills(KillPoints.STACKED_REMOVAL, kubegraft, elsewhere)
         .until("remove", "k8s-node3", "k8s-node6", "--yes", "-i", others);
     assertThat(lab.must("k8s-node2", "kubectl get nodes -o name"))
         .isEqualTo("node/k8s-node2\nnode/k8s-node4\nnode/k8s-node5\n");
@@ -179,7 +180,7 @@ class OtherClustersIT {
 
     nameLeadsTo(lab, "10.200.70.11");
     try (Oracle _ = new Oracle(lab)) {
-      new Kills(kubegraft, elsewhere).until(endpoint);
+      new Kills(KillPoints.ENDPOINT, kubegraft, elsewhere).until(endpoint);
     }
     assertThat(kubegraft.run(endpoint).mustBeOk()).contains("No changes.");
   }

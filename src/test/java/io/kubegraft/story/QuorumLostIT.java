@@ -27,7 +27,7 @@ class QuorumLostIT {
 
   @BeforeAll
   static void grow(Lab lab) {
-    new Kubegraft(lab, state).growToThreeOfEach();
+    GrownSnapshot.boot(lab, new Kubegraft(lab, state));
   }
 
   @Test

@@ -23,14 +23,12 @@ class ReplaceIT {
   @Test
   @Order(1)
   void theFirstControlPlaneIsReplacedThoughRunsAreKilledOnTheWay(Lab lab, @TempDir Path other) {
-    lab.anew();
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    List<String> three = List.of("k8s-node1", "k8s-node2", "k8s-node3");
-    kubegraft.apply(0, "-i", inventory("three.ini", three));
+    GrownSnapshot.bootWithSpareHost(lab, kubegraft);
 
     String four =
         inventory("four.ini", List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
-    Kills kills = new Kills(kubegraft, new Kubegraft(lab, other));
+    Kills kills = new Kills(KillPoints.REPLACEMENT, kubegraft, new Kubegraft(lab, other));
     try (Oracle _ = new Oracle(lab)) {
       kills.until("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four);
     }
@@ -53,8 +51,8 @@ class ReplaceIT {
     String left = inventory("left.ini", List.of("k8s-node2", "k8s-node3", "k8s-node6"));
 
     String[] replace = {"replace", "k8s-node2", "k8s-node2", "--offline", "--yes", "-i", left};
-    Kills.once(new Kubegraft(lab, other), "step-started", "learner", replace);
-    Kills.once(new Kubegraft(lab, state), "step-done", "join", replace);
+    new Kubegraft(lab, other).killedAt("learner", "", replace);
+    new Kubegraft(lab, state).killedAfter("join", replace);
     Kubegraft.Watched replaced = new Kubegraft(lab, other).watched(replace);
 
     assertThat(replaced.ended().exit()).as("%s", replaced.ended()).isEqualTo(0);

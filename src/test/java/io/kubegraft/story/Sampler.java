@@ -9,6 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.KeyStore;
 import java.security.SecureRandom;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
 /// its members, and every voter whether it is healthy. One line for each sample: `MILLIS API
 /// HEALTHY-VOTERS VOTERS CLUSTER-IDS`.
 ///
-/// Started with the folder that holds `client.p12` (etcd's client certificate) and `cas.p12`.
+/// Started with the folder that holds `client.p12` (etcd's client certificate) and `cas.pem`.
 final class Sampler {
   private static final Duration PERIOD = Duration.ofMillis(200);
 
@@ -67,7 +69,7 @@ final class Sampler {
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store(folder + "/client.p12"), PASSWORD);
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store(folder + "/cas.p12"));
+    trust.init(authorities(folder + "/cas.pem"));
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), trust.getTrustManagers(), new SecureRandom());
     return context;
@@ -77,6 +79,17 @@ final class Sampler {
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (FileInputStream in = new FileInputStream(file)) {
       store.load(in, PASSWORD);
+    }
+    return store;
+  }
+
+  private static KeyStore authorities(String file) throws Exception {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    try (FileInputStream in = new FileInputStream(file)) {
+      for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+        store.setCertificateEntry("ca" + store.size(), ca);
+      }
     }
     return store;
   }

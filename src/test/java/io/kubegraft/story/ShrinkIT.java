@@ -35,7 +35,7 @@ class ShrinkIT {
 
   @BeforeAll
   static void grow(Lab lab) {
-    new Kubegraft(lab, state).growToThreeOfEach();
+    GrownSnapshot.boot(lab, new Kubegraft(lab, state));
   }
 
   @Test
@@ -44,7 +44,7 @@ class ShrinkIT {
       Lab lab, @TempDir Path other) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     String[] remove = {"remove", "k8s-node1", "k8s-node3", "--yes", "-i", INVENTORY};
-    Kills kills = new Kills(kubegraft, new Kubegraft(lab, other));
+    Kills kills = new Kills(KillPoints.REMOVAL, kubegraft, new Kubegraft(lab, other));
 
     // As an upgrade leaves it.
     lab.must("k8s-node3", "install -D /dev/null /var/lib/kubegraft/replaced/kubelet");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -51,7 +50,7 @@ class StageIT {
         systemctl daemon-reload
         """
             .formatted(DROP_IN));
-    String before = whatRuns(lab);
+    String before = Staging.whatRuns(lab);
     Kubegraft kubegraft = new Kubegraft(lab, state);
     kubegraft.killedAt("images", "", "apply", "--stage", "--yes", "-i", ALL);
     String saved = state.resolve("plan.json").toString();
@@ -59,7 +58,7 @@ class StageIT {
 
     assertThat(kubegraft.run("apply", saved).mustBeOk()).contains("kubegraft apply -i " + ALL);
 
-    assertThat(whatRuns(lab)).isEqualTo(before);
+    assertThat(Staging.whatRuns(lab)).isEqualTo(before);
     for (String host : List.of("k8s-node2", "k8s-node3", "k8s-node6")) {
       assertThat(
               lab.sh(
@@ -73,7 +72,8 @@ class StageIT {
     lab.must("k8s-node2", "etcd --version && kubectl version --client && kubelet --version");
     assertThat(kubegraft.run("plan", "-i", ALL).oneLine())
         .contains("k8s-node6: staged for " + lab.version());
-    assertThat(staged(kubegraft)).containsExactly("k8s-node2", "k8s-node3", "k8s-node6");
+    assertThat(Staging.hosts(kubegraft, ALL))
+        .containsExactly("k8s-node2", "k8s-node3", "k8s-node6");
   }
 
   @Test
@@ -87,7 +87,7 @@ class StageIT {
 
     assertBlank(lab, "k8s-node3");
     lab.must("k8s-node3", "iptables -t nat -L CNI-OTHERS && ls /var/lib/cni/others");
-    assertThat(staged(kubegraft)).containsExactly("k8s-node2", "k8s-node6");
+    assertThat(Staging.hosts(kubegraft, ALL)).containsExactly("k8s-node2", "k8s-node6");
   }
 
   @Test
@@ -105,7 +105,7 @@ class StageIT {
         """);
     lab.off("k8s-node6");
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    assertThat(staged(kubegraft))
+    assertThat(Staging.hosts(kubegraft, ALL))
         .as("a spare that is off fails no status")
         .containsExactly("k8s-node2");
     lab.on("k8s-node6");
@@ -123,70 +123,7 @@ class StageIT {
     assertThat(
             lab.must("k8s-node6", "grep -rl hunter2 /etc/containerd /var/lib/kubelet/config.json"))
         .hasLineCount(3);
-    assertThat(staged(kubegraft)).containsExactly("k8s-node2");
-  }
-
-  @Test
-  @Order(5)
-  void aStagedUpgradeCopiesNothingMore(Lab lab, @TempDir Path releases) {
-    Kubegraft kubegraft = new Kubegraft(lab, state);
-    lab.spreadImages();
-    lab.release("1.36", releases);
-    String upgrade = "upgrade --to 1.36 --yes -i " + WORKER + " --programs " + releases;
-    String before = whatRuns(lab);
-
-    LocalProgram.Ended staging = kubegraft.run((upgrade + " --stage").split(" "));
-
-    String advised =
-        staging
-            .mustBeOk()
-            .lines()
-            .filter(line -> line.contains("kubegraft upgrade"))
-            .toList()
-            .getLast()
-            .replaceAll(".*kubegraft | +#.*", "");
-    assertThat(whatRuns(lab)).isEqualTo(before);
-    assertThat(staged(kubegraft)).contains("k8s-node1");
-
-    kubegraft.run((advised + " --yes").split(" ")).mustBeOk();
-
-    assertThat(lab.version()).startsWith("v1.36.");
-    assertThat(kubegraft.journal())
-        .filteredOn(event ->
-            event.path("event").asText().equals("step-done")
-                && event.path("kind").asText().matches("release|programs|images"))
-        .hasSize(7)
-        .extracting(event -> event.required("detail").asText())
-        .allMatch(detail -> detail.matches("no change needed|0 .*"));
-    assertThat(staged(kubegraft)).containsExactly("k8s-node2");
-  }
-
-  @Test
-  @Order(6)
-  void oneFromBeforeTheUpgradeJoinsWithTheNewVersions(Lab lab) {
-    new Kubegraft(lab, state)
-        .apply(0, "-i", ALL, "--limit", "k8s-node2", "--accept-even", "--timeout-factor=3");
-
-    assertThat(lab.kubectl("get", "node", "k8s-node2", "-o", "wide"))
-        .contains(" Ready ", "v1.36.", "containerd://2.3.");
-    String all = PROGRAMS + " kubectl etcd";
-    assertThat(lab.must("k8s-node2", all)).isEqualTo(lab.must("k8s-node1", all));
-  }
-
-  private static Iterable<String> staged(Kubegraft kubegraft) {
-    return Kubegraft.json(kubegraft.run("status", "-o", "json", "-i", ALL).mustBeOk())
-        .path("staged")
-        .properties()
-        .stream()
-        .map(Map.Entry::getKey)
-        .toList();
-  }
-
-  private static String whatRuns(Lab lab) {
-    return lab.kubectl("get", "nodes,pods,secrets,configmaps", "-A", "-o", "name")
-        + lab.must(
-            "k8s-node1",
-            "pgrep -x 'etcd|kube-apiserver|kubelet|containerd'; ls /etc/ssl/etcd/ssl; kubelet --version");
+    assertThat(Staging.hosts(kubegraft, ALL)).containsExactly("k8s-node2");
   }
 
   private static void assertBlank(Lab lab, String host) {

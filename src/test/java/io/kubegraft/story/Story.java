@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A class of tests that runs on the lab. {@link Selection} says for which commits.
+/// A class of tests that runs on the lab.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnLab.class)
 @interface Story {
-  /// How long it takes on a slow machine, with what it has to build first.
+  /// About how long it takes on a built lab. Shards are balanced by this.
   int minutes();
 
   /// A regular expression: it is found in the paths of the files whose changes concern the story.

@@ -56,7 +56,7 @@ class UpgradeIT {
 
   @BeforeAll
   static void grow(Lab lab, @TempDir Path state) {
-    new Kubegraft(lab, state).growToThreeOfEach();
+    GrownSnapshot.boot(lab, new Kubegraft(lab, state));
     lab.release(MINOR, releases);
     lab.spreadImages();
   }
@@ -112,7 +112,7 @@ class UpgradeIT {
     String stored = "upgraded-" + System.nanoTime();
     lab.kubectl("create", "configmap", stored, "--from-literal=written=before");
     String settings = settings(lab);
-    Kills kills = new Kills(kubegraft, new Kubegraft(lab, there));
+    Kills kills = new Kills(KillPoints.UPGRADE, kubegraft, new Kubegraft(lab, there));
     LocalProgram.Running running;
     try (Oracle _ = new Oracle(lab)) {
       running = kills.upTo("control-plane", upgrade(BUT_ONE));
@@ -142,7 +142,7 @@ class UpgradeIT {
   private static void aControlPlaneDiesInItsPass(
       Lab lab, Kubegraft kubegraft, LocalProgram.Running running) {
     String changed = "grep -q :v%s /etc/kubernetes/manifests/kube-apiserver.yaml".formatted(MINOR);
-    Lab.until(
+    Lab.catchMoment(
         "a new manifest", Duration.ofMinutes(3), () -> lab.sh("k8s-node2", changed).exit() == 0);
     lab.off("k8s-node2");
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What stories from Kubernetes 1.34 to 1.35 have in common: there etcd goes from 3.5 to 3.6, and
 /// what the way needs is downloaded from a mirror that the inventory's variables name.
 abstract class UpgradeWithEtcd {
-  static final String FROM = "1.34";
+  static final String FROM = Lab.PREBUILT;
   static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
 
   private static final String PORT = "8471";
@@ -106,35 +106,14 @@ abstract class UpgradeWithEtcd {
     acceptCgroup1(lab, "/var/lib/kubelet/config.yaml", lab.nodes());
   }
 
-  /// Without the oracle: the only member and the only API server are away while they restart.
-  void aSingleControlPlaneArrives(Lab lab, String inventory) {
-    Kubegraft kubegraft = kubegraft(lab, here);
-    lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
-    try (Served _ = mirror(lab)) {
-      Kills kills = new Kills(kubegraft, kubegraft(lab, there));
-      kills.until(upgrade(inventory));
-
-      assertThat(kills.kinds()).contains("new-etcd", "control-plane", "new-kubelet");
-    }
-    assertArrived(lab, kubegraft, inventory, "the only voter is up");
-  }
-
-  /// As after a run that was cut off when it had just ended that server.
-  void theOnlyApiServerIsWaitedFor(Lab lab, String inventory) {
-    lab.must(Lab.CONTROL_PLANE, "systemctl stop kubelet && kill -KILL $(pgrep -x kube-apiserver)");
-    try (Served _ = mirror(lab)) {
-      LocalProgram.Running next = kubegraft(lab, here).start(upgrade(inventory));
-      Lab.until("its note", Duration.ofMinutes(1), () -> next.said().contains("may be restarting"));
-      lab.must(Lab.CONTROL_PLANE, "systemctl start kubelet");
-
-      assertThat(next.await().mustBeOk()).contains("Kubernetes v1.35");
-    }
-  }
-
   static void assertArrived(Lab lab, Kubegraft kubegraft, String inventory, String quorum) {
     assertThat(lab.kubectl("get", "configmap", "stored", "-o", "jsonpath={.data.written}"))
         .isEqualTo("before");
     assertThat(lab.version()).startsWith("v1.35.");
+    assertEtcdUpgraded(kubegraft, inventory, quorum);
+  }
+
+  static void assertEtcdUpgraded(Kubegraft kubegraft, String inventory, String quorum) {
     assertThat(kubegraft.run("status", "--deep", "-i", inventory).mustBeOk())
         .contains(quorum)
         .containsPattern("Drift: +none found");
