@@ -213,6 +213,8 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF</arg>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -299,6 +301,10 @@
           <!-- There is one lab on a machine: one story after the other, in one order. -->
           <forkCount>1</forkCount>
           <reuseForks>true</reuseForks>
+          <!-- ./test names other stories with -Dit.test. -->
+          <includes>
+            <include>**/*ChainIT.java</include>
+          </includes>
           <runOrder>alphabetical</runOrder>
           <!-- They start ./kubegraft as it was packaged. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -384,7 +390,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.self="override"/>
+              <compilerArgs combine.self="override">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+              </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
             </configuration>

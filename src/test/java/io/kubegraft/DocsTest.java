@@ -153,4 +153,38 @@ class DocsTest {
     assertThat(Files.readAllLines(Path.of("README.ru.md")))
         .hasSizeLessThanOrEqualTo(LONGEST_README);
   }
+
+  @Test
+  void everyPromiseAndRefusalHasAnOwner() throws IOException {
+    List<String> owned = found("(?m)^\\| (.*?)(?: …)? \\| `\\w+(?:Test|IT)", "docs/test-owners.md");
+
+    assertThat(found("(?m)^\\* \\*\\*(.*?)\\*\\*", "README.md")).isNotEmpty().isSubsetOf(owned);
+    assertThat(found("(?m)^\\| (?!found |---)(.*?) \\|", "docs/refusals.md"))
+        .isNotEmpty()
+        .allMatch(refusal -> owned.stream().anyMatch(refusal::startsWith));
+  }
+
+  @Test
+  void everyOwnerExists() throws IOException {
+    Set<String> tests = new TreeSet<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String type = file.getFileName().toString().replace(".java", "");
+        tests.add(type);
+        found("void\\s+(\\w+)\\(", file.toString()).forEach(name -> tests.add(type + "#" + name));
+      }
+    }
+
+    assertThat(found("`(\\w+(?:Test|IT)(?:#\\w+)?)`", "docs/test-owners.md"))
+        .isNotEmpty()
+        .allMatch(tests::contains);
+  }
+
+  private static List<String> found(String pattern, String file) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(Path.of(file)))
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
 }

@@ -57,12 +57,14 @@ import java.util.stream.LongStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Nodes, members and hosts say odd things of themselves. It goes through the real readers and on
 /// into all that writes it; Ansible, bash and the parsers of JSON and XML judge what comes out.
+@Tag("integration")
 class OddTextTest extends AgainstFakeApi {
   private static final ObjectMapper JSON = new ObjectMapper();
 

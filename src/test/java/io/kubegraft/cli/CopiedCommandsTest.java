@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class CopiedCommandsTest {
     assertThat(folder.resolve(FILE.replace(".ini", ".yml"))).exists();
   }
 
+  @Tag("integration")
   @Test
   void theCommandShowsTheHostsOfAllSources() throws Exception {
     assumeTrue(sh("command -v ansible-inventory || :").contains("/"), "no Ansible");

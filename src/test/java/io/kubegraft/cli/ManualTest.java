@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ class ManualTest {
                 .toList());
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @MethodSource("io.kubegraft.cli.HelpTest#commands")
   void aPageRendersWithoutWarnings(CommandSpec command) throws Exception {
@@ -144,6 +146,7 @@ class ManualTest {
     assertThat(ran.out().strip()).isEqualTo(completed);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({
     "st, status",
@@ -169,6 +172,7 @@ class ManualTest {
     assertThat(ran.out().lines().map(line -> line.split("\t", 2)[0])).containsExactly(completed);
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @CsvSource({"ZSH, zsh, -n", "FISH, fish, --no-execute"})
   void theOtherShellsCanReadTheirs(CompletionShell shell, String program, String check)

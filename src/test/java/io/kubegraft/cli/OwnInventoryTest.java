@@ -28,12 +28,14 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// Hosts of which the inventory says no more than a port on the loopback: real sshds, each with a
 /// hostname and files in /etc of its own.
+@Tag("integration")
 class OwnInventoryTest extends AgainstFakeApi {
   private static final String OWN_MACHINE =
       """

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Where a run can't be kept nothing is connected to, and nobody is asked to confirm anything. Real
 /// disks: small ones, in a mount namespace.
 @Timeout(300)
+@Tag("integration")
 class StateFolderTest {
   private static final String HOSTS =
       """

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What Ansible itself makes of an inventory is right.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("integration")
 final class AnsibleOracleTest {
   private static final Path CASES = Path.of("src/test/resources/inventory/oracle");
 

@@ -12,10 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Inventories that nobody can read without Ansible, and the real one to ask.
+@Tag("integration")
 final class ReadByAnsibleTest {
   private static final String PATH = System.getenv().getOrDefault("PATH", "");
   private static final String GROUPS =

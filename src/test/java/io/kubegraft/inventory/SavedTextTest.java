@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ final class SavedTextTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void whatTheCommandMakesIsReadByAnsible(@TempDir Path empty) throws IOException {
     try (Ansible ansible = Ansible.startOrSkip(empty)) {

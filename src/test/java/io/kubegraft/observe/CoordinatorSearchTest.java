@@ -34,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// that say nothing at all. Whoever is waited for in vain here is waited for until the test's own
 /// end.
 @Timeout(180)
+@Tag("integration")
 class CoordinatorSearchTest {
   private static final Timeouts FOR_EVER =
       new Timeouts(

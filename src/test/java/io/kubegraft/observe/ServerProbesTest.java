@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class ServerProbesTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void aRealMemberIsReadFromAndWrittenToAndTellsWhoVotesAndWhoLeads() throws Exception {
     assumeTrue(LocalHost.has("etcd"), "etcd is not on this machine (Debian: etcd-server)");

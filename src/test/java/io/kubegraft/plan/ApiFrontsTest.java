@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -269,6 +270,7 @@ class ApiFrontsTest {
   }
 
   /// With the real keepalived. The second address is in another network.
+  @Tag("integration")
   @Test
   void severalInstancesWithPeersBecomeOneByTheAdvice(@TempDir Path folder) {
     String instance =

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class KubesprayLinesTest {
         it.file().fileName().endsWith(".gz"));
   }
 
+  @Tag("integration")
   @Test
   void withThemAnsibleDownloadsVersionsThatItsTablesLack() throws Exception {
     assumeTrue(LocalHost.has("ansible-playbook"), "no Ansible on this machine");

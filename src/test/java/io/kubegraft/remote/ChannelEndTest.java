@@ -17,11 +17,13 @@ import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each test holds a thread at the moment in which a busy machine stops it by chance.
+@Tag("integration")
 class ChannelEndTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

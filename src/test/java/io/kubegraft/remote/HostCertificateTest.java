@@ -11,11 +11,13 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Host certificates: whom an authority vouches for is known; a certificate that doesn't fit says
 /// nothing, for or against the host.
+@Tag("integration")
 class HostCertificateTest {
   @TempDir Path folder;
 

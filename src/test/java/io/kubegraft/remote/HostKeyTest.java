@@ -17,10 +17,12 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which host keys are accepted, against a real sshd with keys of three kinds.
+@Tag("integration")
 class HostKeyTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

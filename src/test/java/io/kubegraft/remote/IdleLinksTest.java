@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Connections that nobody uses, through a real sshd. It is the client's port that tells one from
 /// the next.
 @Timeout(120)
+@Tag("integration")
 class IdleLinksTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final Duration LONG = Duration.ofHours(1);

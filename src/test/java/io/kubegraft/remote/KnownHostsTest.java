@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How lines of known_hosts are read.
+@Tag("integration")
 class KnownHostsTest {
   private static final HostKey ONE = new HostKey("ssh-ed25519", "AAAAC3NzaC1lZDI1NTE5AAAAIAE=");
   private static final HostKey TWO = new HostKey("ssh-ed25519", "AAAAC3NzaC1lZDI1NTE5AAAAIAI=");

@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which keys are offered, and what is said if none is good, with a real sshd and a real ssh-agent.
+@Tag("integration")
 class LoginTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -21,10 +21,12 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that can't be reached, or go away.
+@Tag("integration")
 class LossTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

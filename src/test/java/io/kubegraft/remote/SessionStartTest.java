@@ -19,10 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Logins that are accepted and then hang in PAM, in a real sshd.
+@Tag("integration")
 class SessionStartTest {
   private static final Duration SOON = Duration.ofSeconds(60);
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What a host promises, against a real sshd. Logs in as root, as the promises are about root.
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("integration")
 class SshHostTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Becoming root with real sudo, as a user made for the test.
+@Tag("integration")
 class SudoTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final String WITHOUT_PASSWORD = "ALL=(ALL) NOPASSWD: ALL";

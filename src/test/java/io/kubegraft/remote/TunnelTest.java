@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.concurrent.Executors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tunnels to what only the host can see.
+@Tag("integration")
 class TunnelTest {
   @TempDir Path folder;
 

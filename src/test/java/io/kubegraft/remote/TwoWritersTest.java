@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class TwoWritersTest {
     assertThat(Files.readString(folder.resolve("program"))).matches("a{100000}|b{100000}");
   }
 
+  @Tag("integration")
   @Test
   void runsAtOnceAgreeOnOneNewKey() throws Exception {
     assumeTrue(Files.isWritable(Path.of("/run")), "the script keeps a key in /run");

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Logins by certificate, at a real sshd that trusts an authority and no single key.
+@Tag("integration")
 class UserCertificateTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final String USER = System.getProperty("user.name");

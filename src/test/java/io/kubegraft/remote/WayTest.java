@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The ways to a host behind others: jump hosts and proxy commands, with two real sshd.
+@Tag("integration")
 class WayTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 

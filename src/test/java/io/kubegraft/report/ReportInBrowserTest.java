@@ -7,6 +7,7 @@ import io.kubegraft.plan.PlannedStory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ class ReportInBrowserTest {
 
   @TempDir private Path root;
 
+  @Tag("integration")
   @Test
   void aBrowserShowsThePageAndComplainsOfNothing() throws Exception {
     assumeTrue(Files.isExecutable(CHROMIUM), "chromium is not on this machine");

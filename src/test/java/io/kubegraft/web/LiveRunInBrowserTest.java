@@ -8,12 +8,14 @@ import io.kubegraft.plan.PlannedStory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A run in a real browser, while it goes on.
 @Timeout(180)
+@Tag("integration")
 class LiveRunInBrowserTest {
   private static final String NODE =
       "document.querySelector('figure:last-of-type [data-host=k8s-node20]').getAttribute('class')";

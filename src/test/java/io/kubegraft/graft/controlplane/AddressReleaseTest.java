@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class AddressReleaseTest {
     assertThat(host.has(KeepalivedConfig.PATH)).isTrue();
   }
 
+  @Tag("integration")
   @Test
   void aRealKeepalivedWithAnotherInstanceGivesUpOnlyTheApisAlsoAfterAKill() {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
@@ -185,6 +187,7 @@ class AddressReleaseTest {
   }
 
   /// It takes its address away; it leaves it there (`preserveVipOnLeadershipLoss`); it hangs.
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"ip addr del 10.0.0.100/32 dev eth0; exit", "exit", ":"})
   void kubeVipOfADaemonSetEndsForGoodAndOneInAPodsOwnNetworkGoesOn(String onTerm) {
@@ -212,6 +215,7 @@ class AddressReleaseTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void kubeVipOfADaemonSetIsEndedWhileAnotherHostHasTheAddress() {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
@@ -230,6 +234,7 @@ class AddressReleaseTest {
     }
   }
 
+  @Tag("integration")
   @Test
   void whenNobodyTakesTheAddressOverTheKubeletStartsKubeVipAgain() throws IOException {
     try (VrrpNetwork network = new VrrpNetwork(folder);

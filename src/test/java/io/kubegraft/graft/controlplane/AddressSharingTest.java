@@ -18,12 +18,14 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real keepalived, on two hosts with two networks.
+@Tag("integration")
 class AddressSharingTest {
   private static final String ADDRESS = "10.0.0.100";
   private static final String MANIFEST = "/etc/kubernetes/manifests/kube-vip.yaml";

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What copies hold in memory, through a real sshd.
 @Timeout(120)
+@Tag("integration")
 class CopyMemoryTest {
   /// As many as lanes let through on the largest machine (`run.Lanes`): 4 of nodes, 2 of etcd.
   private static final int AT_ONCE = 6;

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,6 +162,7 @@ class DirectCopyTest {
   }
 
   /// Whose dd tells blocks and no bytes.
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"", "half", "30000000"})
   void hostsWithBusyboxSendAndReceive(String limit) throws Exception {

@@ -24,12 +24,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backups, restores and the store's figures, with a real etcd.
 @Timeout(240)
+@Tag("integration")
 class EtcdCareTest {
   private static final BackupKey KEY = BackupKey.ofPassword("secret");
   private static final Work.Progress SILENT = (_, _, _) -> {};

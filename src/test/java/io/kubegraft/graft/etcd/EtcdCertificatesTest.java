@@ -17,12 +17,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real openssl on hosts with files of their own.
 @Timeout(120)
+@Tag("integration")
 class EtcdCertificatesTest {
   private static final String FOLDER = RealEtcdHosts.CERTIFICATES;
 

@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The real scripts on hosts with files of their own. The program is a stand-in: nobody runs it.
 @Timeout(120)
+@Tag("integration")
 class EtcdFilesTest {
   @TempDir private Path folder;
   private Optional<RealEtcdHosts> running = Optional.empty();

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// etcd grows, for real: real members with TLS on hosts with files of their own.
 @Timeout(180)
+@Tag("integration")
 class EtcdGraftTest {
   @TempDir private Path folder;
   private final List<RealEtcdHosts> running = new ArrayList<>();

@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Members leave etcd, for real: three members with TLS on hosts with files of their own.
 @Timeout(180)
+@Tag("integration")
 class EtcdRemovalTest {
   /// What a run that is killed was about to do.
   private static final List<String> MOMENTS =

@@ -24,12 +24,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Snapshots of a real etcd by its real etcdctl.
 @Timeout(120)
+@Tag("integration")
 class EtcdSnapshotTest {
   private static final String FOLDER = "/var/backups/kubegraft";
 

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real connects to a host-to-be on the loopback, from hosts with programs of their own.
+@Tag("integration")
 class InboundCheckTest {
   private static final InetAddress NEWCOMER = InetAddress.ofLiteral("127.83.0.93");
 

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two of three real members are killed for good.
 @Timeout(240)
+@Tag("integration")
 class LostQuorumTest {
   private static final String DATA = "/var/lib/etcd";
 

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class HostRepairTest {
     return new HostRepair(ProxyVariables.NONE).mend(host, mends, (_, _, _) -> {});
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash", "busybox sh"})
   void everythingIsMendedAndProvenInEveryShell(String shell) throws IOException {
@@ -279,6 +281,7 @@ class HostRepairTest {
     assertThat(lines(SYSCTLS)).containsExactly("net.ipv4.ip_forward=1");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash", "busybox sh"})
   void whatTheDonorPersistsStandsInTheSameFilesAndTheRestOfThemStays(String shell)
@@ -356,6 +359,7 @@ class HostRepairTest {
   }
 
   /// Debian 13: lines of old in a file that nothing reads are no settings of the next boot.
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash", "busybox sh"})
   void whatNothingReadsAtBootIsWrittenWhereItIsReadAndStaysAsItIs(String shell) throws IOException {
@@ -409,6 +413,7 @@ class HostRepairTest {
         .hasMessageContaining("E: Unable to locate package kg-tools");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"dash", "busybox sh"})
   void ofPackagesThatANodeCanDoWithoutThoseThatNoRepositoryHasAreNamed(String shell)
@@ -465,6 +470,7 @@ class HostRepairTest {
     assertThat(lines("/etc/hosts")).endsWith("127.0.1.1 new.invalid");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"dash", "busybox sh"})
   void whatWasSavedForTheNextBootIsTakenBackAndNothingElse(String shell) throws IOException {

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real apt and dpkg, with a scratch folder as their root.
+@Tag("integration")
 class AptTest {
   /// A script of a package kills dpkg if a file `cut-PACKAGE-SCRIPT` is there.
   private static final String REPOSITORY =

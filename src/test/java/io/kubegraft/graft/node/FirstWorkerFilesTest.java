@@ -28,12 +28,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A control plane of Kubespray v2.31 is read, the first worker planned after it, and its files
 /// brought to a blank host, by the scripts themselves; then held against those of the worker that
 /// Kubespray made in the same cluster.
+@Tag("integration")
 class FirstWorkerFilesTest {
   /// Of the worker's recorded files those that are no node files of kubegraft's: kubeadm, the
   /// kubelet, `prepare` and `finish` write them.

@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A worker's files as Kubespray v2.31 left them, read and brought to a blank host by the scripts
 /// themselves, in real shells on files under a scratch folder.
+@Tag("integration")
 class NodeFilesTest {
   @TempDir private Path root;
   private RootedHost donor;

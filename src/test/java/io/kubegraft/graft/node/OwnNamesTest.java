@@ -9,6 +9,7 @@ import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.plan.step.Action.OwnName;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class OwnNamesTest {
     assertThat(host.text(OTHER)).isEqualTo("# Kubernetes-managed hosts file.\n10.233.64.5 web\n");
   }
 
+  @Tag("integration")
   @Test
   void theNameSurvivesABootWhereCloudInitWritesEtcHosts() {
     RootedHost host = new RootedHost("k8s-node6", folder);

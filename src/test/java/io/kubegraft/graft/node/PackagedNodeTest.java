@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A worker that somebody joined by hand, with the packages of Kubernetes and of Docker: programs
 /// in one folder, units among the system's, and the kubelet's configuration where kubeadm writes
 /// it.
+@Tag("integration")
 class PackagedNodeTest {
   private static final String OPTIONS = "/etc/default/kubelet";
 

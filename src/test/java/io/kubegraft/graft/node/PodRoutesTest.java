@@ -8,9 +8,11 @@ import io.kubegraft.observe.host.LocalHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// pod-routes.sh with the real `ip` and the kernel's routes, in a network namespace of its own.
+@Tag("integration")
 class PodRoutesTest {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final String SCRIPT =

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a site has on its nodes: read on a donor, planned, brought to a new host and taken away
 /// again, by the scripts themselves on files under a scratch folder.
+@Tag("integration")
 class SiteFilesTest {
   private static final String HOSTS_TOML = "/etc/containerd/certs.d/r.example:5000/hosts.toml";
   private static final String KEY = "-----BEGIN EC PRIVATE KEY-----\n";

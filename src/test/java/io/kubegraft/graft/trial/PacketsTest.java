@@ -8,10 +8,12 @@ import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `packets.sh` on the real kernel: a pod, a router and another pod, each a network namespace that
 /// ends with the test.
+@Tag("integration")
 class PacketsTest {
   private static final String NETWORK =
       """

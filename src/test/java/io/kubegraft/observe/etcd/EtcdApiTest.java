@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What etcd itself answers, over TLS with client certificates.
 @Timeout(180)
+@Tag("integration")
 class EtcdApiTest {
   @TempDir private Path folder;
   private final List<EtcdMembers> running = new ArrayList<>();

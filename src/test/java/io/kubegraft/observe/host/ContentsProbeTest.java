@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kubegraft.plan.node.ItemList;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ final class ContentsProbeTest {
     return ItemList.whole(ContentsProbe.read(host, List.of("node1", "10.0.0.1")));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "busybox sh"})
   void whatASiteHasAddedIsFoundAndNoContentLeavesTheHost(String shell) {

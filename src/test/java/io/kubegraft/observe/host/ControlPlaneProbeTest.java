@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,6 +190,7 @@ class ControlPlaneProbeTest {
             .replace("R/", root + "/"));
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash", "busybox sh"})
   void sharedIsWhatTheStaticPodsAreGivenAndIsNoHostsOwn(String shell) {

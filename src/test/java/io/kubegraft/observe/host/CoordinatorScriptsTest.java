@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CoordinatorScriptsTest {
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash --posix", "busybox sh"})
   void everyShellUnderstandsWhatIsAskedOfTheCoordinator(String shell)

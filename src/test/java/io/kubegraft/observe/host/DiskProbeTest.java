@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class DiskProbeTest {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "bash", "dash"})
   void whatFollowsFromTheControlPlanesAndMembersIsReadAndNoKey(String shell) throws IOException {

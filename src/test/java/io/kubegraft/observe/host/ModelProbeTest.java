@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -315,6 +316,7 @@ class ModelProbeTest {
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 
+  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"sh", "dash", "bash", "busybox sh"})
   void tokensNeverLeaveTheDonor(String shell) throws IOException {

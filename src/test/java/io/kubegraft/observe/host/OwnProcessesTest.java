@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class OwnProcessesTest {
     assertThat(run("uid_processes " + UUID)).isEqualTo("7");
   }
 
+  @Tag("integration")
   @Test
   void busyboxFindsTheSame() {
     assumeTrue(LocalHost.has("busybox"));
@@ -121,6 +123,7 @@ class OwnProcessesTest {
     assertThat(run("main_processes etcd")).isEmpty();
   }
 
+  @Tag("integration")
   @Test
   void aControlGroupThatAUserHasMadeIsNoPod() throws IOException {
     assumeTrue(System.getProperty("user.name").equals("root"));

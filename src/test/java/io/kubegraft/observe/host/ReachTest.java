@@ -12,11 +12,13 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a host finds out by trying to connect, with each of the tools that it may have.
+@Tag("integration")
 class ReachTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
