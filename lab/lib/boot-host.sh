@@ -6,7 +6,8 @@ host=$1 netns=$2 cgroups=$3 lower=$4 upper=$5 work=$6 containerd=$7 root=$8
 shift 8
 for cgroup; do echo $$ >"$cgroup/cgroup.procs"; done
 
-mount -t overlay "kubegraft-lab-$host" -o "lowerdir=$lower,upperdir=$upper,workdir=$work" "$root"
+# The newer mount API limits an option to 255 bytes, which three layers can exceed.
+LIBMOUNT_FORCE_MOUNT2=always mount -t overlay "kubegraft-lab-$host" -o "lowerdir=$lower,upperdir=$upper,workdir=$work" "$root"
 
 # A reboot would wait minutes for a user's manager, whose end a container's systemd doesn't notice on version 1, and for the
 # lab's pods of shell and their shims, which ignore SIGTERM.

@@ -15,6 +15,11 @@ debian_mirror() {
   # shellcheck disable=SC2016
   mirror=$(apt-get indextargets --format '$(REPO_URI) $(CODENAME) $(COMPONENT) $(ORIGIN) $(LABEL)' 'Created-By: Packages' \
     | awk -v c="$codename" -v o="$origin" '$2 == c && $3 == "main" && tolower($4) == o && tolower($5) == o {print $1; exit}')
+  # Cloud images name a list of mirrors, which debootstrap can't read.
+  if [[ $mirror = mirror+file:* ]]; then
+    mirror=${mirror#mirror+file:}
+    mirror=$(awk '/^https?:/ { print $1; exit }' "${mirror%/}")
+  fi
   [ -n "$mirror" ] || { echo "apt knows no mirror of $origin $codename main: look at /etc/apt/sources.list*, then run apt-get update" >&2; return 1; }
   echo "$mirror"
 }
@@ -37,8 +42,7 @@ debian_update() {
 
 debian_has() { dpkg-query -W -f '${db:Status-Status}\n' "$1" 2>/dev/null | grep -qx installed; }
 
-# Installs those of the named packages that are missing, and says so. Services of new packages are not started:
-# the lab wants their files on this machine, not their daemons.
+# Installs those of the named packages that are missing, and says so.
 debian_install() {
   local missing=() p
   for p; do debian_has "$p" || missing+=("$p"); done

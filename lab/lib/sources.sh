@@ -82,6 +82,12 @@ download_binaries() {
     [ -d "$CACHE/$(part_name "$group")" ] || get_prebuilt "$group"
     [ -d "$CACHE/$(part_name "$group")" ] || TO_COMPILE=("$group" "${TO_COMPILE[@]}")
   done
+  for group in "${TO_COMPILE[@]}"; do
+    if [ "$LAB_SOURCE" != compile ] && [ -e "$LAB_DIR/programs/$group/conda-version" ] && ! command -v micromamba >/dev/null; then
+      say "micromamba is not on PATH, so Kubernetes is compiled. If you have it, this is 5 to 10 minutes faster:
+     sudo env \"PATH=\$PATH\" ${LAB_COMMAND:-lab/lab up} --source $LAB_SOURCE"
+    fi
+  done
   [ ${#TO_COMPILE[@]} = 0 ] || go_get
 }
 

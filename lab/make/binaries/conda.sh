@@ -8,10 +8,10 @@ LAB_DIR=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 . "$LAB_DIR/lib/sources.sh"
 group=$1 dest=$2 work=$3
 version=$(cat "$LAB_DIR/programs/$group/conda-version")
-stall_seconds=20
+stall_seconds=30
 
-# A private package cache leaves the user's environments alone, and no partial download outlives WORK.
-CONDA_PKGS_DIRS=$work/pkgs MAMBA_REGISTER_ENVS=false micromamba create --yes --root-prefix "$work/root" --prefix "$work/env" \
+# A private package cache ensures that no partial download outlives WORK.
+CONDA_PKGS_DIRS=$work/pkgs micromamba create --yes --root-prefix "$work/root" --prefix "$work/env" \
   --override-channels --channel conda-forge --no-deps kubernetes-{client,node,server}"==$version" >"$work/log" 2>&1 &
 pid=$!
 
@@ -20,7 +20,7 @@ size=0 since=$SECONDS
 while kill -0 "$pid" 2>/dev/null; do
   sleep 1
   now=$(du -sm "$work" 2>/dev/null | cut -f1) || true
-  [ "$now" -lt $((size + 2)) ] || size=$now since=$SECONDS
+  ((now >= size && now < size + 2)) || size=$now since=$SECONDS
   if [ $((SECONDS - since)) -ge "$stall_seconds" ]; then
     kill -KILL "$pid"
     wait "$pid" 2>/dev/null || true

@@ -721,6 +721,12 @@ final class PlannerTest {
   }
 
   @Test
+  void anApiServerOfUnknownHealthIsARefusal() {
+    cluster.seen("k8s-node6", 16).api = new Health.Unknown("timed out");
+    Plans.assertRefused(plan(Specs.example("2-add-worker.ini")), "timed out");
+  }
+
+  @Test
   void anEtcdThatIsUnhealthyOrUnknownIsARefusal() {
     for (Health health :
         List.of(new Health.Unhealthy("no leader"), new Health.Unknown("nobody answers"))) {

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// planes, and a haproxy on each leads to all API servers.
 @Story(
     minutes = 26,
-    covers = "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|Vrrp|/front|keepalived.sh")
+    covers =
+        "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|Vrrp|/front|keepalived.sh|^lab/.*keepalived|VirtualAddress")
 class BehindKeepalivedIT {
   private static final String[] CONTROL_PLANES = {"k8s-node1", "k8s-node2", "k8s-node3"};
 

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// Hosts that aren't all alike, beside a cluster of plain Debian 12 (or whatever the lab's machine
 /// runs): each is taken as it is, mended, or refused with words. `lab/flavours` has one folder for
 /// each.
-@Story(minutes = 15, covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets")
+@Story(
+    minutes = 15,
+    covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets|^lab/.*flavour")
 class FlavoursIT {
   private static final String BY_SUDO =
       " ansible_user=operator ansible_become=true ansible_become_password=operator";

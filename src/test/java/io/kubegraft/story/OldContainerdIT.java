@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A site goes from 1.35 to 1.36. Its workers have containerd 1.7, which trusts the site's registry
 /// only by a table of TLS settings: containerd 2 would ignore that. One worker is mended as the
 /// plan advises, the other is not, and every node pulls afterwards.
-@Story(minutes = 8, covers = "Containerd|RuntimeUpgrade|containerd-")
+@Story(minutes = 8, covers = "Containerd|RuntimeUpgrade|containerd-|^lab/.*site")
 class OldContainerdIT {
   private static final String REGISTRY = "registry.site.test:5000";
   private static final String CA = "/etc/ssl/site/registry-ca.pem";

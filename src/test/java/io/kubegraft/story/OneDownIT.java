@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A worker joins while one of three control planes is down: the first, which ConfigMap
 /// cluster-info names.
-@Story(minutes = 13, covers = "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/")
+@Story(
+    minutes = 13,
+    covers = "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/|snapshots.sh|GrownSnapshot")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneDownIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster's life at a site (`lab/lab up --site`): it grows, is upgraded, has its first control
 /// plane replaced, and shrinks. Every new node must be as good as the first ones. Kubernetes' own
 /// tests judge before and after the growth.
-@Story(minutes = 50, covers = "HostDns|PodProxies|Registries|/site.sh")
+@Story(
+    minutes = 50,
+    covers = "HostDns|PodProxies|Registries|/site.sh|^lab/.*site|^lab/.*conformance|e2e.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";

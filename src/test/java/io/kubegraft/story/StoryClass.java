@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 /// @param superclass its simple name; it may hold the chapters
 record StoryClass(String name, String superclass, int minutes, String covers) {
   static final String SOURCES = "src/test/java/io/kubegraft/story/";
-  private static final Pattern PRODUCT =
-      Pattern.compile("(src/main|lab|dist|examples)/.*|pom\\.xml|kubegraft");
-  private static final Pattern FIXTURE = Pattern.compile(SOURCES + ".*(?<!IT|Test)\\.java");
+  private static final Pattern INPUTS =
+      Pattern.compile(
+          "(src/main|lab|dist|examples)/.*|pom\\.xml|kubegraft|"
+              + SOURCES
+              + ".*(?<!IT|Test)\\.java");
 
   boolean isChain() {
     return covers.isEmpty();
@@ -24,8 +26,7 @@ record StoryClass(String name, String superclass, int minutes, String covers) {
   /// Whether the story must be rerun after a change to that file.
   boolean isAffectedBy(String path) {
     return Stream.of(name, superclass).anyMatch(type -> path.equals(SOURCES + type + ".java"))
-        || (isChain() && FIXTURE.matcher(path).matches())
-        || (PRODUCT.matcher(path).matches() && Pattern.compile(covers).matcher(path).find());
+        || (INPUTS.matcher(path).matches() && Pattern.compile(covers).matcher(path).find());
   }
 
   /// Sorted by name.

@@ -38,7 +38,9 @@ class SuiteTest {
   @Test
   void everyAlternativeOfWhatAStoryCoversIsAFile() throws IOException {
     List<String> paths = new ArrayList<>();
-    for (String top : List.of("src/main", "dist", "examples", "kubegraft", "pom.xml")) {
+    for (String top :
+        List.of(
+            "src/main", "dist", "lab", StoryClass.SOURCES, "examples", "kubegraft", "pom.xml")) {
       try (Stream<Path> files = Files.walk(Path.of(top))) {
         files.map(Path::toString).forEach(paths::add);
       }
@@ -89,7 +91,8 @@ class SuiteTest {
 
   @Test
   void theVersionFixesTheMomentOfAKillAndLaterVersionsReachAllMoments() {
-    assertThat(Kills.Moment.of("0.1.0", "join")).isEqualTo(Kills.Moment.of("0.1.0", "join"));
+    assertThat(Stream.generate(() -> Kills.Moment.of("0.1.0", "join")).limit(20).distinct())
+        .hasSize(1);
     assertThat(
             IntStream.range(0, 20).mapToObj(minor -> Kills.Moment.of("0." + minor + ".0", "join")))
         .contains(Kills.Moment.values());

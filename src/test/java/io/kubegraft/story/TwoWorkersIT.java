@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Several at once: side by side, and none waits for another's trouble.
-@Story(minutes = 12, covers = "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches")
+@Story(
+    minutes = 12,
+    covers = "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches|NodeWriter|LeavingWorkers")
 class TwoWorkersIT {
   @TempDir Path state;
   @TempDir Path folder;
