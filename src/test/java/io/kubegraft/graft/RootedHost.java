@@ -218,6 +218,8 @@ public final class RootedHost implements Host {
                   "sh", "-c", LocalHost.WITH_LOGIN + (processes ? "" : kill()) + moved(script))
               .redirectError(err.toFile());
       builder.environment().merge("PATH", root + "/usr/local/bin", (old, own) -> own + ":" + old);
+      // Searching this machine's own package database takes a second for each file.
+      builder.environment().put("DPKG_ADMINDIR", root + "/var/lib/dpkg");
       Process process = builder.start();
       Thread feeder =
           Thread.ofVirtual()

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.EtcdMember;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.call.OpenSsl;
 import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.observe.etcd.EtcdDoor;
 import io.kubegraft.plan.step.EtcdAction;
@@ -56,8 +57,27 @@ public final class RealEtcdHosts implements AutoCloseable {
           first.path("/usr/local/bin/" + program),
           StandardCopyOption.COPY_ATTRIBUTES);
     }
+    reuseKeys(first);
     hosts.start();
     return hosts;
+  }
+
+  /// Generating RSA keys would take most of these tests' processor time. EtcdCertificatesTest,
+  /// whose subject they are, gets new ones.
+  private static void reuseKeys(IsolatedHost signer) throws IOException {
+    OpenSsl keys = new OpenSsl(Files.createDirectories(signer.path("/usr/local/keys")));
+    for (String pair : List.of("member", "admin", "node")) {
+      keys.rsaKey(pair + "-k8s-node2");
+      keys.rsaKey(pair + "-k8s-node3");
+    }
+    program(
+        signer,
+        "openssl",
+        """
+        #!/bin/sh
+        [ "$1" = genrsa ] && install -m 600 "/usr/local/keys/$(basename "$3" -key.pem).key" "$3" && exit
+        exec /usr/bin/openssl "$@"
+        """);
   }
 
   /// Everything but a running etcd.

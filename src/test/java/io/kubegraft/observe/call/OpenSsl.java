@@ -7,10 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /// Keys and certificates as operators' tools make them: by openssl, in a scratch folder.
 public final class OpenSsl {
+  private static final Map<String, String> RSA_KEYS = new ConcurrentHashMap<>();
+
   private final Path folder;
 
   public OpenSsl(Path folder) {
@@ -19,12 +23,20 @@ public final class OpenSsl {
 
   /// A CA, `ca.crt` and `ca.key`.
   public void ca() {
-    rsaKey("ca");
+    run("genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out ca.key");
     run("req -x509 -new -sha256 -days 2 -key ca.key -subj /CN=test-ca -out ca.crt");
   }
 
+  /// An RSA key takes up to a second to generate, so all tests of a JVM share one for each name.
   public void rsaKey(String name) {
-    run("genrsa -out " + name + ".key 2048");
+    write(
+        name + ".key",
+        RSA_KEYS.computeIfAbsent(
+            name,
+            _ -> {
+              run("genrsa -out " + name + ".key 2048");
+              return text(name + ".key");
+            }));
   }
 
   /// A certificate for that key, signed by the CA, for 127.0.0.1 and for both ends of TLS.
