@@ -4,6 +4,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.time.Deadline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -276,7 +277,11 @@ final class Connector implements AutoCloseable {
               .getSession();
       knocking.remove(target.label());
     } catch (IOException e) {
-      throw unreachable(target, e, deadline, !PlainWords.isSilence(e));
+      // A ProxyCommand that exits at once closes its local port here or below, by chance. Neither
+      // is a response from the host.
+      boolean commandExited =
+          target.via() instanceof Target.Via.Command && !(root(e) instanceof ConnectException);
+      throw unreachable(target, e, deadline, !commandExited && !PlainWords.isSilence(e));
     }
     boolean ready = false;
     try {

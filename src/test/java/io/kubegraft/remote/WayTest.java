@@ -164,6 +164,17 @@ class WayTest {
                     RemoteException.class, e -> assertThat(e.kind()).isEqualTo(kind)));
   }
 
+  /// The command exits either before the SSH library has set up its session, or after.
+  @Test
+  void a_proxy_command_that_exits_at_once_always_gets_the_same_verdict() {
+    for (int round = 0; round < 200; round++) {
+      assertThatThrownBy(() -> run(access("node1", "-o", "ProxyCommand=echo No route to host >&2")))
+          .isInstanceOfSatisfying(
+              RemoteException.class,
+              e -> assertThat(e.kind()).as("%s", e).isEqualTo(RemoteException.Kind.SILENT));
+    }
+  }
+
   @Test
   void the_keys_of_hosts_behind_a_jump_host_are_checked_under_their_own_names() throws IOException {
     Files.writeString(
