@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -146,16 +147,17 @@ final class Kubegraft {
   /// Waits until the journal of the run that was just started has such a line.
   void awaitEvent(LocalProgram.Running running, String event, String kind, String text) {
     String what = event + " of " + kind;
-    tail()
-        .await(
-            running.process(),
-            what,
-            Duration.ofMinutes(3),
-            line ->
-                line.contains("\"event\":\"" + event + "\"")
-                    && line.contains("\"kind\":\"" + kind + "\"")
-                    && line.contains(text))
-        .orElseThrow(() -> new AssertionError("ended before " + what + ": " + running.said()));
+    Optional<String> found =
+        tail()
+            .await(
+                running.process(),
+                what,
+                Duration.ofMinutes(3),
+                line ->
+                    line.contains("\"event\":\"" + event + "\"")
+                        && line.contains("\"kind\":\"" + kind + "\"")
+                        && line.contains(text));
+    assertThat(found).as("%s, before it exited: %s", what, running.said()).isPresent();
   }
 
   /// Folders of runs that have a journal.
