@@ -249,6 +249,14 @@
           <forkCount>4</forkCount>
           <!-- Most tests are over before code of the optimizing compiler pays: half the processor time. -->
           <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <environmentVariables>
+            <!-- In another locale, the program prints ASCII. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
+          <systemPropertyVariables>
+            <!-- Otherwise each response of a test's HTTP server waits 40 ms for an ACK. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+          </systemPropertyVariables>
           <reuseForks>true</reuseForks>
           <properties>
             <!-- A test that hangs fails by name, with what every thread was doing. -->

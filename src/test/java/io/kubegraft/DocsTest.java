@@ -171,7 +171,8 @@ class DocsTest {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         String type = file.getFileName().toString().replace(".java", "");
         tests.add(type);
-        found("void\\s+(\\w+)\\(", file.toString()).forEach(name -> tests.add(type + "#" + name));
+        found("(?:void|<DynamicTest>)\\s+(\\w+)\\(", file.toString())
+            .forEach(name -> tests.add(type + "#" + name));
       }
     }
 

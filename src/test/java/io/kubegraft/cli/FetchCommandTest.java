@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import picocli.CommandLine;
 
 /// Every command here names its site, on 127.0.0.1.
 @Timeout(120)
+@Tag("integration")
 class FetchCommandTest {
   private static final Patience PATIENCE =
       new Patience(Duration.ofSeconds(30), Duration.ofMillis(1), 2);

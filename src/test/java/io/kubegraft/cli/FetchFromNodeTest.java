@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FetchFromNodeTest {
   @TempDir private Path root;
   @TempDir private Path folder;
-  private RootedHost host = new RootedHost("cp-1", Path.of("/nonexistent/unused"));
+  private RootedHost host;
 
   @BeforeEach
   void aControlPlane() {

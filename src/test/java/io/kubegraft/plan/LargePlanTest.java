@@ -19,10 +19,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A cluster where whatever looks at each pair of nodes takes minutes.
+@Tag("integration")
 class LargePlanTest {
   private static final int WORKERS = 10_000;
 

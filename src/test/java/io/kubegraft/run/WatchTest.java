@@ -27,12 +27,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The watch against real HTTPS servers, which are made to fail and come back.
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("integration")
 class WatchTest {
   private static final Instant AT = Instant.parse("2026-03-01T10:00:00Z");
 
@@ -137,7 +139,8 @@ class WatchTest {
 
     apis.get(1).down();
 
-    await().atMost(Duration.ofSeconds(20)).until(() -> !watch.red().isEmpty());
+    // The last write may be older than the last read, and is then reported first.
+    await().atMost(Duration.ofSeconds(20)).until(() -> watch.red().toString().contains("no read"));
     assertThat(watch.red())
         .singleElement()
         .asString()

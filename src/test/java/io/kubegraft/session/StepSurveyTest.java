@@ -29,7 +29,7 @@ class StepSurveyTest {
   private static final Action UPGRADE =
       new UpgradeAction.ControlPlane("cp-1", "v1.36.3", "kubeadm", true, false);
 
-  private RootedHost host = new RootedHost("cp-1", Path.of("/nonexistent/unused"));
+  private RootedHost host;
 
   @BeforeEach
   void aControlPlane(@TempDir Path folder) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The real scripts; the address goes when the test says so.
+@Tag("integration")
 class AddressReleaseTest {
   private static final String BALANCES = "listen api\n  bind *:8443\n  server a 10.0.0.1:6443\n";
 
@@ -121,7 +122,6 @@ class AddressReleaseTest {
     assertThat(host.has(KeepalivedConfig.PATH)).isTrue();
   }
 
-  @Tag("integration")
   @Test
   void aRealKeepalivedWithAnotherInstanceGivesUpOnlyTheApisAlsoAfterAKill() {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
@@ -187,7 +187,6 @@ class AddressReleaseTest {
   }
 
   /// It takes its address away; it leaves it there (`preserveVipOnLeadershipLoss`); it hangs.
-  @Tag("integration")
   @ParameterizedTest
   @ValueSource(strings = {"ip addr del 10.0.0.100/32 dev eth0; exit", "exit", ":"})
   void kubeVipOfADaemonSetEndsForGoodAndOneInAPodsOwnNetworkGoesOn(String onTerm) {
@@ -215,7 +214,6 @@ class AddressReleaseTest {
     }
   }
 
-  @Tag("integration")
   @Test
   void kubeVipOfADaemonSetIsEndedWhileAnotherHostHasTheAddress() {
     assumeTrue(LocalHost.has("openssl"), "openssl is not on this machine");
@@ -234,7 +232,6 @@ class AddressReleaseTest {
     }
   }
 
-  @Tag("integration")
   @Test
   void whenNobodyTakesTheAddressOverTheKubeletStartsKubeVipAgain() throws IOException {
     try (VrrpNetwork network = new VrrpNetwork(folder);

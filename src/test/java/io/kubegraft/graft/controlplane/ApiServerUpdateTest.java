@@ -28,11 +28,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The real scripts and real certificates over TLS; a kubelet that does with a changed manifest
 /// what the real one does, and a kubeadm that gives what openssl has made.
+@Tag("integration")
 class ApiServerUpdateTest extends AgainstFakeApi {
   private static final String CRT = "/etc/kubernetes/ssl/apiserver.crt";
   private static final String MIRROR = "/api/v1/namespaces/kube-system/pods/kube-apiserver-node1";

@@ -34,7 +34,7 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
       List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
   @TempDir private Path folder;
-  private RootedHost host = new RootedHost("cp-1", Path.of("/nonexistent/unused"));
+  private RootedHost host;
   private volatile String shownToKubeadm = "";
 
   @BeforeEach

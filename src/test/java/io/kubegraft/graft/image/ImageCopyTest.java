@@ -34,8 +34,8 @@ class ImageCopyTest {
   private static final String PROXY = "registry.k8s.io/kube-proxy:v1.35.4";
 
   @TempDir private Path folder;
-  private RootedHost donor = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
-  private RootedHost newcomer = donor;
+  private RootedHost donor;
+  private RootedHost newcomer;
 
   @BeforeEach
   void hosts() {

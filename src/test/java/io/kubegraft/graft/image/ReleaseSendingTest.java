@@ -28,7 +28,7 @@ class ReleaseSendingTest {
 
   @TempDir private Path folder;
   private Path release = Path.of("");
-  private RootedHost first = new RootedHost("k8s-node1", Path.of("/nonexistent/unused"));
+  private RootedHost first;
   private final List<ReleasedFile> files = new ArrayList<>();
 
   @BeforeEach

@@ -33,7 +33,7 @@ class KubeletUpgradeTest extends AgainstFakeApi {
   private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
 
   @TempDir private Path folder;
-  private RootedHost host = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
+  private RootedHost host;
 
   @BeforeEach
   void aNodeWithARelease() {

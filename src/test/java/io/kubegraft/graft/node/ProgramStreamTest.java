@@ -22,8 +22,8 @@ class ProgramStreamTest {
   private static final String PLUGIN = "/usr/local/bin/bridge";
 
   @TempDir private Path folder;
-  private RootedHost donor = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
-  private RootedHost newcomer = donor;
+  private RootedHost donor;
+  private RootedHost newcomer;
 
   @BeforeEach
   void programs() {

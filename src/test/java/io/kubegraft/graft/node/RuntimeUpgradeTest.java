@@ -21,7 +21,7 @@ class RuntimeUpgradeTest {
   private static final String PAUSE = "echo \"  sandbox = 'registry.k8s.io/pause:3.10'\"";
 
   @TempDir private Path folder;
-  private RootedHost host = new RootedHost("k8s-node4", Path.of("/nonexistent/unused"));
+  private RootedHost host;
 
   @BeforeEach
   void aNode() {

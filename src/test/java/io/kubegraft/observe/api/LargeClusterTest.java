@@ -12,12 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An API with more nodes than fit into memory as it tells of them.
 @Timeout(180)
+@Tag("integration")
 class LargeClusterTest extends AgainstFakeApi {
   private static final int NODES = 1500;
   private static final int CONTROL_PLANES = 3;

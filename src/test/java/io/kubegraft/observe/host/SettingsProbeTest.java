@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsProbeTest {
   private static final String CONFIG = "/etc/containerd/config.toml";
 
-  private RootedHost host = new RootedHost("w-1", Path.of("/nonexistent/unused"));
+  private RootedHost host;
 
   @BeforeEach
   void aNode(@TempDir Path folder) {
