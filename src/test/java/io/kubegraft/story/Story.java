@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(OnLab.class)
 @interface Story {
-  /// About how long it takes on a built lab. Shards are balanced by this.
+  /// About how long it takes on a slow machine. Shards are balanced by this.
   int minutes();
 
   /// A regular expression: it is found in the paths of the files whose changes concern the story.
