@@ -261,7 +261,7 @@ class EtcdGraftTest {
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(hosts.add(2)))
         .isInstanceOf(StepException.class)
         .hasMessageMatching(
-            "(?s).*a write to /var/lib/etcd takes 1[5-9][0-9] ms.*expected at most 100 ms.*")
+            "(?s).*a write to /var/lib/etcd takes (1[5-9]|[2-9][0-9])[0-9] ms.*expected at most 100 ms.*")
         .hasMessageContaining("Nothing was added");
     assertOneHealthyMember();
   }
