@@ -2,6 +2,7 @@ package io.kubegraft.graft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kubegraft.cluster.NodeModel.ModelFile;
 import io.kubegraft.graft.RootedHost;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +35,10 @@ class ProgramStreamTest {
     donor.tool("bridge", "y".repeat(1_000_000));
   }
 
+  @Tag("integration")
   @Test
   void programsArriveAsTheyAre() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "files are given owners");
     stream().send(List.of(program(KUBELET), program(PLUGIN)), (_, _, _) -> {});
 
     assertAreThere();
