@@ -32,7 +32,7 @@ cmd_save() {
   api_server_is_ready >/dev/null || fail "a snapshot needs a ready API server on $LAB_CONTROL_PLANE: lab/lab status"
 
   # Without their leases, the controllers need not wait for them to expire after the next boot.
-  for host in "${nodes[@]}"; do host_sh "$host" sh -c 'systemctl stop kubelet; pkill -KILL -x "kube-controller|kube-scheduler" || :'; done
+  for host in "${nodes[@]}"; do host_sh "$host" sh -c 'systemctl stop kubelet; pkill -KILL -x kube-controller; pkill -KILL -x kube-scheduler; :'; done
   host_kubectl -n kube-system delete lease kube-controller-manager kube-scheduler >/dev/null
   for host in "${nodes[@]}"; do
     host_sh "$host" bash -s -- node <"$LAB_DIR/files/guest/settle.sh" >"$LOGS/save-$host.log" 2>&1 &
