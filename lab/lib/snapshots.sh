@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # A snapshot is one more overlay layer on a starting cluster, so a test can begin with a grown cluster in seconds.
-# Each starting cluster keeps only its latest snapshot: one takes about 3 GB.
+# Each starting cluster keeps only its latest snapshot, to save disk space.
 
 snapshot_directory() {
   [[ $1 =~ ^[a-z0-9][a-z0-9-]*$ ]] || fail "a snapshot's name has only lowercase letters, digits and hyphens; found: $1"
