@@ -166,6 +166,7 @@ start_lab() {
   wait_cluster_ready "$since" 180
   ! is_site || wait_until_told 120 "$RUN/not-ready" site_has_metrics || fail "metrics-server does not know all nodes: $(cat "$RUN/not-ready")"
   echo "$ERA" >"$RUN/era"
+  echo "$LAB_ETCD" >"$RUN/etcd"
   echo "$LAB_SOURCE" >"$RUN/source"
   echo "$MAKER" >"$RUN/maker"
   echo "$START $BASE" >"$RUN/up"
@@ -212,6 +213,7 @@ cmd_up() {
     if [ "$LAB_LINK" = slow ] && [ ! -e "$RUN/slow" ]; then fail 'the lab is up with fast links; stop it first: lab/lab down'; fi
     if [ -n "$LAB_FAR" ] && [ ! -e "$RUN/far" ]; then fail 'the lab is up, and near; stop it first: lab/lab down'; fi
     era_is_running "$ERA" || fail "the lab is up with Kubernetes $(cat "$RUN/era"); for $ERA stop it first: lab/lab down"
+    [ "$(running_etcd)" = "$LAB_ETCD" ] || fail "the lab is up without --etcd $LAB_ETCD; stop it first: lab/lab down"
     [ "$(cat "$RUN/maker")" = "$MAKER" ] || fail "the lab is up, made by $(cat "$RUN/maker"); for $MAKER stop it first: lab/lab down"
     say "the lab is up, with Kubernetes $ERA"
     artefact_names

@@ -29,17 +29,24 @@ era_set() {
     1.38) etcd=etcd-3.7 containerd=containerd-2.3 coredns=coredns-1.14 ERA_PAUSE=3.10.2 ;;
     *) fail "no lab of Kubernetes $ERA; there are: ${ERAS[*]}" ;;
   esac
+  [ -z "${LAB_ETCD:-}" ] || etcd=etcd-$LAB_ETCD
   # From 1.35 on a kubelet does not start on cgroup version 1 unless it is told to.
   if [ "${ERA#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then ERA_KUBELET='failCgroupV1: false'; fi
   ERA_GROUPS=("kubernetes-$ERA" "$etcd" "$containerd" runc-1.4 crictl-1.34 cni-plugins-1.9 "$coredns")
 }
 
-# The era that a command works on: the one that was asked for, else the running lab's, else the default.
+# era_choose ERA [ETCD]: the era that a command works on: the one that was asked for, else the running lab's, else the
+# default. ETCD replaces the era's minor version of etcd, in the same way.
 era_choose() {
   local running=''
   [ ! -e "$RUN/era" ] || running=$(cat "$RUN/era")
+  export LAB_ETCD=${2:-$(running_etcd)}
+  [[ -z $LAB_ETCD || -d $LAB_DIR/programs/etcd-$LAB_ETCD ]] || fail "the lab has no etcd $LAB_ETCD; see lab/programs/etcd-*"
   era_set "${1:-${KUBEGRAFT_LAB_KUBERNETES:-${running:-$ERA_DEFAULT}}}"
 }
+
+# Empty unless the running lab was started with --etcd.
+running_etcd() { [ ! -e "$RUN/etcd" ] || cat "$RUN/etcd"; }
 
 # Who made the starting cluster, in the same way: $1, else the running lab's, else Kubespray.
 maker_choose() {

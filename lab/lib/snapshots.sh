@@ -52,5 +52,5 @@ cmd_save() {
   discard "${dest%/*}"
   mkdir "${dest%/*}"
   mv -T "$temp" "$dest"
-  say "saved; the lab is down. To boot it: lab/lab up --kubernetes $ERA --made-by $MAKER --source $LAB_SOURCE --snapshot $1"
+  say "saved; the lab is down. To boot it: lab/lab up --kubernetes $ERA${LAB_ETCD:+ --etcd $LAB_ETCD} --made-by $MAKER --source $LAB_SOURCE --snapshot $1"
 }
