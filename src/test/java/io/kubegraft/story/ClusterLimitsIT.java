@@ -51,7 +51,7 @@ class ClusterLimitsIT {
   @Test
   void aWebhookThatIsDownIsFoundByThePlan(Lab lab) {
     lab.blank("k8s-node6");
-    create(lab, WEBHOOK);
+    lab.create(WEBHOOK);
     Lab.until(
         "the webhook",
         Duration.ofSeconds(30),
@@ -130,8 +130,7 @@ class ClusterLimitsIT {
 
   /// Node objects without machines; each gets a pod CIDR.
   private static void nodes(Lab lab, int from, int to) {
-    create(
-        lab,
+    lab.create(
         IntStream.range(from, to)
             .mapToObj(
                 "apiVersion: v1\nkind: Node\nmetadata: {name: limit-%d, labels: {limit: 'yes'}}\n"
@@ -141,9 +140,5 @@ class ClusterLimitsIT {
         "their pod CIDRs",
         Duration.ofMinutes(1),
         () -> lab.kubectl("get", "nodes", "-o", "jsonpath={..podCIDR}").split(" ").length == to);
-  }
-
-  private static void create(Lab lab, String yaml) {
-    lab.must(Lab.CONTROL_PLANE, "kubectl create -f - <<'END'\n" + yaml + "END\n");
   }
 }

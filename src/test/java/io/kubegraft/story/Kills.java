@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Kills a command once in each step kind of its {@link KillPoints}, and resumes it from another
@@ -50,7 +53,7 @@ final class Kills {
   private final KillPoints points;
   private final Kubegraft here;
   private final Kubegraft there;
-  private final Set<String> kinds = new LinkedHashSet<>();
+  private final List<JsonNode> steps = new ArrayList<>();
   private final Set<Point> killedAt = new LinkedHashSet<>();
 
   Kills(KillPoints points, Kubegraft here, Kubegraft there) {
@@ -65,7 +68,7 @@ final class Kills {
     System.out.printf("killed at %s (-Dkubegraft.kills=%s)%n", killedAt, SEED);
     assertThat(ended.exit()).as("after kills at %s: %s", killedAt, ended).isEqualTo(0);
     assertThat(killedAt).isNotEmpty();
-    assertThat(kinds).as("the step kinds of %s", points).containsAll(points.kinds());
+    assertThat(kinds()).as("the step kinds of %s", points).containsAll(points.kinds());
     return ended;
   }
 
@@ -76,7 +79,14 @@ final class Kills {
 
   /// The step kinds that any of the runs has started.
   Set<String> kinds() {
-    return kinds;
+    return steps.stream().map(event -> event.path("kind").asText()).collect(Collectors.toSet());
+  }
+
+  /// The `step-done` events of all runs.
+  List<JsonNode> done() {
+    return steps.stream()
+        .filter(event -> event.path("event").asText().equals("step-done"))
+        .toList();
   }
 
   private LocalProgram.Running last(Optional<Point> goal, String... words) {
@@ -96,10 +106,10 @@ final class Kills {
                           .isPresent())
               .flatMap(Point::of);
       boolean killed = point.isPresent() && !point.equals(goal) && kill(running, point.get());
-      kubegraft
-          .tail()
-          .newLines()
-          .forEach(line -> Point.of(line).ifPresent(it -> kinds.add(it.kind())));
+      kubegraft.tail().newLines().stream()
+          .filter(line -> Point.of(line).isPresent())
+          .map(Kubegraft::json)
+          .forEach(steps::add);
       if (!killed) {
         return running;
       }

@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The life of a cluster of a plain `kubeadm init`, with packages and etcd in pods: each command
-/// once, without faults. It has two control planes, because a third would show nothing more.
+/// once. It is upgraded while it has one control plane, as most such clusters do, and then grows to
+/// two: a third would show nothing more.
 @Story(minutes = 19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmChainIT {
@@ -22,7 +24,7 @@ class KubeadmChainIT {
   @Test
   @Order(1)
   void itsInventoryIsWrittenFromItAndAWorkerLeaves(Lab lab) {
-    lab.ofKubeadm();
+    lab.ofKubeadmWithOldEtcd();
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
     Kubegraft kubegraft = new Kubegraft(lab, state);
     Path written = state.resolve("written.ini");
@@ -122,27 +124,24 @@ class KubeadmChainIT {
 
   @Test
   @Order(6)
-  void aControlPlaneJoinsAndItsReplacementIsStaged(Lab lab) {
-    Kubegraft kubegraft = new Kubegraft(lab, state);
-    kubegraft
+  void aSecondControlPlaneIsStaged(Lab lab) {
+    new Kubegraft(lab, state)
         .run(
             "apply", "--stage", "--yes", "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"))
         .mustBeOk();
-    kubegraft.apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
 
-    String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
-    kubegraft.run("replace", "k8s-node2", "k8s-node3", "--stage", "--yes", "-i", all).mustBeOk();
-    assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node2", "k8s-node4");
-    lab.must("k8s-node3", "kubelet --version && test ! -e /etc/kubernetes/pki/ca.key");
+    assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node4");
+    lab.must("k8s-node2", "kubelet --version && test ! -e /etc/kubernetes/pki/ca.key");
   }
 
+  /// No oracle: the only member and the only API server are down while they restart.
   @Test
   @Order(7)
-  void aStagedUpgradeDisturbsNothingAndThenCopiesNothingMore(Lab lab, @TempDir Path releases) {
+  void aStagedUpgradeDisturbsNothingAndThenCopiesNothingMore(
+      Lab lab, @TempDir Path releases, @TempDir Path other) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
-    NextMinor upgrade =
-        new NextMinor(lab, kubegraft, "1.36", releases, inventory("k8s-node1", "k8s-node2"));
+    String all = inventory("k8s-node1", "k8s-node2");
+    NextMinor upgrade = new NextMinor(lab, kubegraft, "1.36", releases, inventory("k8s-node1"));
     String before = Staging.whatRuns(lab);
 
     String advised =
@@ -156,28 +155,50 @@ class KubeadmChainIT {
             .replaceAll(".*kubegraft | +#.*", "");
     assertThat(Staging.whatRuns(lab)).isEqualTo(before);
     assertThat(Staging.hosts(kubegraft, all)).contains("k8s-node1");
-    kubegraft.run((advised + " --yes").split(" ")).mustBeOk();
+    Kills kills = new Kills(KillPoints.SINGLE_UPGRADE, kubegraft, new Kubegraft(lab, other));
+    kills.until((advised + " --yes").split(" "));
 
-    assertThat(kubegraft.journal())
-        .filteredOn(event ->
-            event.path("event").asText().equals("step-done")
-                && event.path("kind").asText().matches("release|programs|images"))
-        .hasSize(5)
-        .extracting(event -> event.required("detail").asText())
-        .allMatch(detail -> detail.matches("no change needed|0 .*"));
-    assertThat(Staging.hosts(kubegraft, all)).containsExactly("k8s-node3");
+    assertThat(kills.done())
+        .filteredOn(event -> event.path("kind").asText().matches("release|programs|images"))
+        .allMatch(event -> event.required("detail").asText().matches("no change needed|0 .*"))
+        .extracting(event -> event.path("kind").asText())
+        .contains("release", "programs", "images");
+    assertThat(Staging.hosts(kubegraft, all)).containsExactly("k8s-node2");
     upgrade.assertUpgraded("k8s-node1", "1.35");
+    Upgrades.assertEtcdUpgraded(kubegraft, inventory("k8s-node1"), "the only voter is up");
     assertThat(lab.kubectl("-n", "kube-system", "get", "pods", "-ojsonpath={..spec..image}"))
         .contains("coredns:v1.14.");
     assertThat(lab.kubectl("get", "nodes", "-ojsonpath={..containerRuntimeVersion}"))
-        .as("containerd from a package stays; k8s-node2 has a copy")
-        .matches("\\S+/2\\.2\\S+ \\S+/2\\.3\\S+ \\S+/2\\.2\\S+");
+        .as("containerd from a package stays")
+        .matches("\\S+/2\\.2\\S+ \\S+/2\\.2\\S+");
     assertThat(new KubeadmPlan(lab, "kubeadm").said()).contains("Cluster version: 1.36.");
+    theOnlyApiServerIsWaitedFor(lab, upgrade);
+  }
+
+  /// As after a run that was killed when it had just stopped that server.
+  private static void theOnlyApiServerIsWaitedFor(Lab lab, NextMinor upgrade) {
+    lab.must(Lab.CONTROL_PLANE, "systemctl stop kubelet && kill -KILL $(pgrep -x kube-apiserver)");
+    LocalProgram.Running next = new Kubegraft(lab, state).start(upgrade.command());
+    Lab.until("its note", Duration.ofMinutes(1), () -> next.said().contains("may be restarting"));
+    lab.must(Lab.CONTROL_PLANE, "systemctl start kubelet");
+
+    assertThat(next.await().mustBeOk()).contains("Kubernetes v1.36");
   }
 
   @Test
   @Order(8)
   void theHostThatWasStagedBeforeTheUpgradeJoinsWithTheNewVersion(Lab lab) {
+    new Kubegraft(lab, state).apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
+
+    assertThat(lab.kubectl("get", "node", "k8s-node2")).contains(" Ready ", "v1.36.");
+    String binaries =
+        "cd /usr/bin && cksum kubelet kubeadm kubectl containerd ctr runc /opt/cni/bin/*";
+    assertThat(lab.must("k8s-node2", binaries)).isEqualTo(lab.must("k8s-node1", binaries));
+  }
+
+  @Test
+  @Order(9)
+  void theSecondControlPlaneIsReplaced(Lab lab) {
     String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
 
     new Kubegraft(lab, state)
@@ -191,14 +212,10 @@ class KubeadmChainIT {
     assertThat(lab.must("k8s-node4", "cat /etc/nginx/nginx.conf"))
         .contains("10.200.70.13:6443")
         .doesNotContain("10.200.70.12");
-    assertThat(lab.kubectl("get", "node", "k8s-node3")).contains(" Ready ", "v1.36.");
-    String binaries =
-        "cd /usr/bin && cksum kubelet kubeadm kubectl containerd ctr runc /opt/cni/bin/*";
-    assertThat(lab.must("k8s-node3", binaries)).isEqualTo(lab.must("k8s-node1", binaries));
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void itsCertificatesAreRenewed(Lab lab) {
     String serial =
         "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
@@ -214,7 +231,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
     lab.off("k8s-node3");
 

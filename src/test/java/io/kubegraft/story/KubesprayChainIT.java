@@ -244,7 +244,7 @@ class KubesprayChainIT {
     String inventory = inventory(List.of("k8s-node2"));
     // Kubespray up to v2.30 enables this API, which etcd 3.6 has removed.
     lab.must("k8s-node2", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env && systemctl restart etcd");
-    UpgradeWithEtcd.acceptCgroup1(
+    Upgrades.acceptCgroup1(
         lab, "/etc/kubernetes/kubelet-config.yaml", List.of("k8s-node2", "k8s-node4"));
     NextMinor upgrade = new NextMinor(lab, kubegraft, "1.35", releases, inventory);
     Lab.until(
@@ -258,11 +258,30 @@ class KubesprayChainIT {
     upgrade.assertUpgraded("k8s-node2", Lab.PREBUILT);
     assertThat(lab.must("k8s-node2", "kubectl get configmap stored -o jsonpath={.data.written}"))
         .isEqualTo("before");
-    UpgradeWithEtcd.assertEtcdUpgraded(kubegraft, inventory, "the only voter is up");
+    Upgrades.assertEtcdUpgraded(kubegraft, inventory, "the only voter is up");
+  }
+
+  /// Each of the two nodes takes one pod of CoreDNS, so a new pod has no room until an old one
+  /// stops.
+  @Test
+  @Order(10)
+  void theManualsPatchLetsCoreDnsRollOutOnTwoNodes(Lab lab) {
+    String patch =
+        Stream.of(LocalProgram.read(Path.of("docs/upgrading.md")).split("`"))
+            .filter(code -> code.contains("patch deployment coredns"))
+            .findFirst()
+            .orElseThrow();
+
+    lab.must("k8s-node2", patch);
+
+    lab.must(
+        "k8s-node2",
+        "kubectl -n kube-system rollout restart deployment coredns"
+            + " && kubectl -n kube-system rollout status deployment coredns --timeout=2m");
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void itsReleaseIsFetchedFromTheControlPlane(Lab lab, @TempDir Path fetched) {
     new Kubegraft(lab, state)
         .run(

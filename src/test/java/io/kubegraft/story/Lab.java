@@ -141,6 +141,15 @@ final class Lab {
     }
   }
 
+  /// Runs an advised command on the operator's machine.
+  String shell(String command) {
+    return in(Map.of(), List.of("sh", "-c", command)).await().mustBeOk();
+  }
+
+  void create(String manifest) {
+    must(CONTROL_PLANE, "kubectl create -f - <<'END'\n" + manifest + "END\n");
+  }
+
   /// Every node can run the lab's workloads.
   void spreadImages() {
     LocalProgram.run(List.of(program(), "images")).mustBeOk();
@@ -161,6 +170,11 @@ final class Lab {
     begin("--made-by", "kubeadm");
   }
 
+  /// The same with etcd 3.5, which the next upgrade replaces.
+  void ofKubeadmWithOldEtcd() {
+    begin("--made-by", "kubeadm", "--etcd", "3.5");
+  }
+
   /// The same behind a virtual address of its control planes.
   void behindKeepalived() {
     begin("--made-by", "kubeadm-keepalived");
@@ -171,9 +185,10 @@ final class Lab {
     begin("--kubernetes", minor, "--made-by", byKubeadm ? "kubeadm" : "kubespray");
   }
 
-  /// Another starting cluster, at a site.
+  /// Another starting cluster, at a site. It has etcd 3.5, so an upgrade to 1.36 replaces
+  /// everything.
   void site() {
-    begin("--site");
+    begin("--site", "--etcd", "3.5");
   }
 
   /// Every request that the site's proxy got since the lab was started.

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +53,7 @@ class ProxiedEndpointIT {
         .contains("kube-proxy on k8s-node1", "kubelet on k8s-node4", "on k8s-node5 cloud-init");
     lab.must("k8s-node4", "sed -i '/^NO_PROXY/s/$/,%s/' /etc/default/kubelet".formatted(NAME));
     for (String advice : List.of("set env", "rollout status", "restart kubelet", TEMPLATE)) {
-      lab.in(Map.of(), List.of("sh", "-c", refused.advice(advice))).await().mustBeOk();
+      lab.shell(refused.advice(advice));
     }
     lab.must("k8s-node5", "cat %s >/etc/hosts".formatted(TEMPLATE));
 

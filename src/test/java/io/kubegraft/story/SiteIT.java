@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -13,30 +14,70 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster's life at a site (`lab/lab up --site`): it grows, is upgraded, has its first control
-/// plane replaced, and shrinks. Every new node must be as good as the first ones. Kubernetes' own
-/// tests judge before and after the growth.
+/// A cluster's life at a site (`lab/lab up --site`): it grows, is upgraded through faults and
+/// kills, has its first control plane replaced, and shrinks. The upgrade replaces Kubernetes, etcd,
+/// containerd and CoreDNS. Kubernetes' own tests judge before and after the growth.
 @Story(
-    minutes = 50,
-    covers = "HostDns|PodProxies|Registries|/site.sh|^lab/.*site|^lab/.*conformance|e2e.sh")
+    minutes = 30,
+    covers =
+        "Upgrade|plan/upgrade/|ServiceProgram|V2|Containerd|containerd-|HostDns|PodProxies|Registries|/site.sh|SiteChecks|^lab/.*site|^lab/.*conformance|e2e.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";
   private static final List<String> FIRST = List.of("k8s-node1", "k8s-node2", "k8s-node3");
   private static final List<String> LATER = List.of("k8s-node2", "k8s-node3", "k8s-node6");
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");
+  private static final List<String> FOUR =
+      List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6");
+  private static final String MINOR = "1.36";
 
-  /// The host that is a control plane from the growth to the end.
-  private static final String STAYS = "k8s-node2";
+  /// The last worker is upgraded on its own, to meet the faults of a drain.
+  private static final String BUT_ONE = "--limit=all:!k8s-node5";
 
-  private static final Duration SOON = Duration.ofMinutes(2);
+  private static final String V2 =
+      ". /etc/etcd.env; curl -fsS --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY"
+          + " https://127.0.0.1:2379/v2/keys/";
+
+  private static final String WEBHOOK =
+      """
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: orphan}
+      webhooks:
+      - name: pods.orphan.example
+        admissionReviewVersions: [v1]
+        sideEffects: None
+        clientConfig: {service: {namespace: default, name: gone}}
+        rules:
+        - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}
+      """;
+
+  private static final String PINNED =
+      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: pinned}
+      spec:
+        selector: {matchLabels: {app: pinned}}
+        template:
+          metadata: {labels: {app: pinned}}
+          spec:
+            nodeSelector: {pinned: here}
+            terminationGracePeriodSeconds: 1
+            containers: [{name: idle, image: "docker.io/library/busybox:1.35", command: [sleep, "3600"]}]
+      """;
 
   @TempDir static Path state;
+  @TempDir static Path other;
+  @TempDir static Path releases;
 
   @BeforeAll
   static void site(Lab lab) {
     lab.site();
+    lab.release(MINOR, releases);
     lab.kubectl("create", "secret", "generic", "before", "--from-literal=word=written-before");
+    // As Kubespray up to v2.30 has it; new members get the same.
+    lab.must("k8s-node1", "echo ETCD_ENABLE_V2=true >>/etc/etcd.env");
   }
 
   @Test
@@ -46,9 +87,9 @@ class SiteIT {
 
     String said = new Kubegraft(lab, state).apply(0, "-i", GROWN).oneLine();
 
-    assertControlPlanes(lab, FIRST);
+    new SiteChecks(lab).assertControlPlanes(FIRST);
     for (String node : List.of("k8s-node2", "k8s-node3", "k8s-node6")) {
-      assertAsGoodAsTheFirstNodes(lab, node);
+      new SiteChecks(lab).assertAsGoodAsTheFirstNodes(node);
     }
     // What only the site's people know the use of is named.
     assertThat(said).contains("mount.scratch", "net.core.somaxconn");
@@ -58,51 +99,296 @@ class SiteIT {
 
   @Test
   @Order(2)
-  void anUpgradeKeepsTheSitesSettings(Lab lab, @TempDir Path releases) {
-    lab.release("1.36", releases);
+  void aWorkerLeavesAndItsHostIsStagedToReplaceTheFirstControlPlane(Lab lab) {
+    run(lab, "remove", "k8s-node6", "--delete-emptydir-data", "--yes", "-i", GROWN);
+    new SiteChecks(lab).assertLeft("k8s-node6");
+    lab.replace("k8s-node6");
 
-    try (Oracle _ = new Oracle(lab)) {
-      run(
-          lab,
-          "upgrade",
-          "--to=1.36",
-          "--programs=" + releases,
-          "--delete-emptydir-data",
-          "--yes",
-          "-i",
-          GROWN);
-    }
+    run(
+        lab,
+        "replace",
+        "k8s-node1",
+        "k8s-node6",
+        "--stage",
+        "--delete-emptydir-data",
+        "--yes",
+        "-i",
+        inventory(FOUR));
 
-    assertThat(
-            lab.kubectl("get", "nodes", "-o", "jsonpath={..nodeInfo.kubeletVersion}")
-                .split(" ", -1))
-        .hasSize(6)
-        .allMatch(version -> version.startsWith("v1.36."));
-    assertControlPlanes(lab, FIRST);
-    Lab.HOSTS.forEach(node -> assertRunsWorkloadFromRegistry(lab, node));
+    assertThat(lab.nodes()).contains("k8s-node1").doesNotContain("k8s-node6");
+    lab.must("k8s-node6", "kubelet --version && test ! -e /etc/kubernetes/ssl/ca.key");
   }
 
   @Test
   @Order(3)
-  void aWorkerLeavesAndItsHostReplacesTheFirstControlPlane(Lab lab) {
-    run(lab, "remove", "k8s-node6", "--delete-emptydir-data", "--yes", "-i", GROWN);
-    assertLeft(lab, "k8s-node6");
-    lab.replace("k8s-node6");
-    String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
+  void whatStandsInTheWayIsNamedBeforeAnythingIsCopied(Lab lab) {
+    lab.create(WEBHOOK);
+    renameFlag(lab, "event-ttl", "cloud-config");
+
+    LocalProgram.Ended refused = new Kubegraft(lab, state).run(upgrade());
+
+    renameFlag(lab, "cloud-config", "event-ttl");
+    lab.kubectl("delete", "validatingwebhookconfiguration/orphan");
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    assertThat(refused.oneLine())
+        .contains("apiServer.extraArgs: unknown flag: --cloud-config")
+        .contains("its Service default/gone has no ready pod");
+    lab.must(Lab.CONTROL_PLANE, "test ! -e /var/lib/kubegraft");
+  }
+
+  private static void renameFlag(Lab lab, String from, String to) {
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "KUBE_EDITOR='sed -i s/%s/%s/' kubectl -n kube-system edit configmap kubeadm-config"
+            .formatted(from, to));
+  }
+
+  /// Only k8s-node5 is fixed as the plan advises, so k8s-node4 must keep its containerd.
+  @Test
+  @Order(4)
+  void aSettingThatTheNewContainerdWouldIgnoreIsNamed(Lab lab, @TempDir Path binaries) {
+    OldContainerd old = new OldContainerd(lab);
+    lab.programs("containerd-1.7", binaries);
+    WORKERS.forEach(worker -> old.install(worker, binaries));
+    lab.kubectl("wait", "--for=condition=Ready", "nodes", "--all", "--timeout=2m");
+    lab.must(Lab.CONTROL_PLANE, "kubectl wait --for=condition=Ready pods -A --all --timeout=3m");
+
+    LocalProgram.Ended plan = new Kubegraft(lab, state).run(upgrade("--plan"));
+
+    plan.mustBeOk();
+    old.assertNamedIn(plan);
+    old.moveTlsSettings("k8s-node5");
+  }
+
+  @Test
+  @Order(5)
+  void killedStagingResumesAndDisturbsNothing(Lab lab) {
+    String before = Staging.whatRuns(lab);
+
+    kills(lab, KillPoints.UPGRADE_STAGING).until(upgrade(BUT_ONE, "--stage"));
+
+    assertThat(Staging.whatRuns(lab)).isEqualTo(before);
+  }
+
+  @Test
+  @Order(6)
+  void keysOfEtcdsOldApiStopTheUpgradeAndAMemberThatDoesNotStartIsRolledBack(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String[] upgrade = upgrade(BUT_ONE);
+    // 3.5 does not know the variable, and 3.6 not the gate.
+    lab.must("k8s-node1", "echo ETCD_FEATURE_GATES=Nonsense=true >>/etc/etcd.env");
 
     try (Oracle _ = new Oracle(lab)) {
-      run(lab, "replace", "k8s-node1", "k8s-node6", "--delete-emptydir-data", "--yes", "-i", four);
+      lab.must("k8s-node2", V2 + "theirs -X PUT -d value=1");
+      LocalProgram.Ended stopped = kubegraft.run(upgrade);
+      assertThat(stopped.oneLine()).contains("has keys of version 2 of etcd's API");
+      assertThat(lab.shell(stopped.advice("ETCDCTL_API=2"))).isEqualTo("/theirs\n");
+
+      // With the API off, the keys are still in the members' data.
+      for (String host : List.of("k8s-node2", "k8s-node3")) {
+        lab.must(host, "sed -i /ETCD_ENABLE_V2/d /etc/etcd.env && systemctl restart etcd");
+      }
+      lab.shell(kubegraft.run(upgrade).advice("ETCD_ENABLE_V2=true"));
+      lab.shell(kubegraft.run(upgrade).advice("ETCDCTL_API=2").replace("ls -r", "rm -r /theirs"));
+
+      LocalProgram.Ended failed = kubegraft.run(upgrade);
+
+      assertThat(failed.oneLine())
+          .as("%s", failed)
+          .contains("etcd1 on k8s-node1 did not come up as v3.6", "runs there again", "Nonsense");
+      assertThat(kubegraft.journal())
+          .anyMatch(line -> line.path("text").asText().contains("to shorten its log"));
+      assertThat(lab.must("k8s-node1", "etcd --version")).contains("etcd Version: 3.5");
+    }
+    lab.must("k8s-node1", "sed -i /ETCD_FEATURE_GATES/d /etc/etcd.env");
+  }
+
+  @Test
+  @Order(7)
+  void aKilledUpgradeResumesAndClientsAreServedThroughout(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String settings = settings(lab);
+    Kills kills = kills(lab, KillPoints.UPGRADE);
+    LocalProgram.Running running;
+    try (Oracle _ = new Oracle(lab)) {
+      running = kills.upTo("control-plane", upgrade(BUT_ONE));
+    }
+    aControlPlaneDiesInItsPass(lab, kubegraft, running);
+    try (Oracle _ = new Oracle(lab)) {
+      kills.until(upgrade(BUT_ONE));
+    }
+
+    assertThat(kills.kinds()).contains("snapshot", "drain");
+    assertThat(settings(lab)).isEqualTo(settings);
+    Upgrades.assertEtcdUpgraded(kubegraft, inventory(FIRST), "3 of 3 voters are up");
+    for (String host : FIRST) {
+      assertThat(lab.must(host, "etcdctl version; systemctl cat etcd"))
+          .contains("etcdctl version: 3.6")
+          .doesNotContain("kubegraft");
+    }
+  }
+
+  /// When kubeadm has changed one of its three static pods.
+  private static void aControlPlaneDiesInItsPass(
+      Lab lab, Kubegraft kubegraft, LocalProgram.Running running) {
+    String changed = "grep -q :v%s /etc/kubernetes/manifests/kube-apiserver.yaml".formatted(MINOR);
+    Lab.catchMoment(
+        "a new manifest", Duration.ofMinutes(3), () -> lab.sh("k8s-node2", changed).exit() == 0);
+    lab.off("k8s-node2");
+
+    LocalProgram.Ended failed = running.await();
+    LocalProgram.Ended refused = kubegraft.run(upgrade(BUT_ONE));
+
+    assertThat(failed.exit()).as("%s", failed).isIn(5, 6);
+    assertThat(failed.oneLine()).contains("control-plane/k8s-node2 failed");
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    assertThat(refused.oneLine()).contains("the API server on k8s-node2 is unhealthy");
+    assertThat(lab.sh("k8s-node3", changed).exit()).as("no other one is touched").isEqualTo(1);
+
+    lab.on("k8s-node2");
+    Lab.until(
+        "a plan",
+        Duration.ofMinutes(4),
+        () -> kubegraft.run(upgrade(BUT_ONE, "--plan")).exit() == 0);
+  }
+
+  /// What Kubespray has changed after kubeadm, and kubeadm could write anew.
+  private static String settings(Lab lab) {
+    return lab.kubectl(
+            "-n",
+            "kube-system",
+            "get",
+            "configmap/kube-proxy",
+            "configmap/coredns",
+            "-o",
+            "jsonpath={..data}")
+        + lab.must("k8s-node2", "grep server: /etc/kubernetes/*.conf")
+        + lab.must(Lab.CONTROL_PLANE, "grep server: /etc/kubernetes/*.conf");
+  }
+
+  /// The chapters after this one upgrade the last worker with these files.
+  @Test
+  @Order(8)
+  void whatIsNotInTheFolderIsTakenFromAControlPlane(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    LocalProgram.run(List.of("find", releases.toString(), "-mindepth", "1", "-delete")).mustBeOk();
+
+    String advice = kubegraft.run(upgrade()).advice("--from-node");
+    String taken =
+        kubegraft.run(advice.replaceFirst("^kubegraft (.*?) +#.*", "$1").split(" ")).mustBeOk();
+
+    assertThat(taken).contains("7 of 7 files are new").containsPattern("containerd v2.3.* is new");
+  }
+
+  @Test
+  @Order(9)
+  void aNodeThatABudgetHoldsTakesPodsAgain(Lab lab) {
+    lab.kubectl("label", "node", "k8s-node5", "pinned=here");
+    lab.create(PINNED);
+    lab.kubectl("wait", "--for=condition=Available", "deployment/pinned", "--timeout=3m");
+    lab.kubectl("create", "pdb", "pinned", "--selector=app=pinned", "--min-available=1");
+
+    LocalProgram.Ended held =
+        new Kubegraft(lab, state).run(upgrade("--drain-timeout=3", "--accept-pending"));
+
+    lab.kubectl("delete", "pdb", "pinned");
+    assertThat(held.exit()).as("%s", held).isIn(5, 6);
+    assertThat(held.oneLine()).contains("k8s-node5 keeps its kubelet, and takes pods again");
+    assertThat(lab.kubectl("get", "node", "k8s-node5", "-o", "jsonpath={.spec.unschedulable}"))
+        .isEmpty();
+  }
+
+  @Test
+  @Order(10)
+  void aWorkloadThatDoesNotComeBackIsWaitedForUntilTheOperatorSaysNo(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    lab.kubectl("label", "node", "k8s-node5", "pinned-");
+
+    LocalProgram.Running running = kubegraft.start(upgrade("--accept-pending"));
+    kubegraft.awaitEvent(running, "step-progress", "uncordon", "0 ready, 1 before");
+    lab.kubectl("annotate", "node", "k8s-node5", "kubegraft.io/ready-before-");
+    LocalProgram.Ended ended = running.await();
+
+    lab.kubectl("delete", "deployment", "pinned");
+    assertThat(ended.exit()).as("%s", ended).isEqualTo(0);
+  }
+
+  @Test
+  @Order(11)
+  void everyNodeHasArrived(Lab lab) {
+    assertThat(
+            lab.kubectl(
+                "get",
+                "nodes",
+                "-o",
+                "jsonpath={range .items[*]}{.status.nodeInfo.kubeletVersion} {.spec.unschedulable}"
+                    + " {.metadata.labels.kubegraft\\.io/upgrading}{\"\\n\"}{end}"))
+        .matches("(v1\\.36\\.\\d+  \\n){5}");
+    assertThat(
+            lab.kubectl(
+                "-n",
+                "kube-system",
+                "get",
+                "pods",
+                "-l",
+                "tier=control-plane",
+                "-o",
+                "jsonpath={range .items[*]}{.spec.containers[0].image}{\"\\n\"}{end}"))
+        .matches("(registry\\.k8s\\.io/kube-[a-z-]+:v1\\.36\\.\\d+\\n){9}");
+    assertThat(lab.kubectl("get", "nodes", "-o", "jsonpath={..containerRuntimeVersion}"))
+        .matches(
+            "(containerd://2\\.3\\.\\d+ ){3}containerd://1\\.7\\.\\d+ containerd://2\\.3\\.\\d+");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "deployment", "coredns", "-o", "wide"))
+        .contains("coredns:v1.14.");
+    assertThat(
+            lab.kubectl(
+                "-n",
+                "kube-system",
+                "get",
+                "pods",
+                "-l",
+                "k8s-app=kube-proxy",
+                "-o",
+                "jsonpath={..spec..image}"))
+        .matches("(registry\\.k8s\\.io/kube-proxy:v1\\.36\\.\\d+ ?){5}");
+    LocalProgram.Ended again = new Kubegraft(lab, state).run(upgrade());
+    assertThat(again.exit()).as("%s", again).isEqualTo(0);
+    assertThat(again.out()).contains("No changes").contains("Kubernetes v1.36");
+    SiteChecks site = new SiteChecks(lab);
+    site.assertControlPlanes(FIRST);
+    lab.nodes().forEach(site::assertRunsWorkloadFromRegistry);
+  }
+
+  @Test
+  @Order(12)
+  void theHostThatWasStagedBeforeTheUpgradeReplacesTheFirstControlPlane(Lab lab) {
+    try (Oracle _ = new Oracle(lab)) {
+      run(
+          lab,
+          "replace",
+          "k8s-node1",
+          "k8s-node6",
+          "--delete-emptydir-data",
+          "--yes",
+          "-i",
+          inventory(FOUR));
     }
 
     lab.spreadImages();
-    assertLeft(lab, "k8s-node1");
-    assertControlPlanes(lab, LATER);
-    assertAsGoodAsTheFirstNodes(lab, "k8s-node6");
+    SiteChecks site = new SiteChecks(lab);
+    site.assertLeft("k8s-node1");
+    site.assertControlPlanes(LATER);
+    site.assertAsGoodAsTheFirstNodes("k8s-node6");
+    assertThat(lab.must(SiteChecks.STAYS, "kubectl get node k8s-node6 -o wide"))
+        .contains(" Ready ", "v1.36.", "containerd://2.3.");
+    String binaries =
+        "cd /usr/local/bin && cksum kubelet kubeadm kubectl containerd ctr runc etcd /opt/cni/bin/*";
+    assertThat(lab.must("k8s-node6", binaries)).isEqualTo(lab.must(SiteChecks.STAYS, binaries));
     run(lab, "plan", "--detailed-exitcode", "-i", inventory(LATER));
   }
 
   @Test
-  @Order(4)
+  @Order(13)
   void itShrinksToOneControlPlane(Lab lab) {
     run(
         lab,
@@ -114,102 +400,40 @@ class SiteIT {
         "-i",
         inventory(LATER));
 
-    assertLeft(lab, "k8s-node3");
-    assertLeft(lab, "k8s-node6");
-    assertControlPlanes(lab, List.of(STAYS));
-    WORKERS.forEach(node -> assertRunsWorkloadFromRegistry(lab, node));
+    new SiteChecks(lab).assertLeft("k8s-node3");
+    new SiteChecks(lab).assertLeft("k8s-node6");
+    new SiteChecks(lab).assertControlPlanes(List.of(SiteChecks.STAYS));
+    WORKERS.forEach(node -> new SiteChecks(lab).assertRunsWorkloadFromRegistry(node));
     // The proxy would let a join or a kubectl through, and nobody would notice.
     assertThat(lab.proxyLog())
         .contains("GET http://packages.site.test/")
         .doesNotContain("): CONNECT ");
   }
 
-  private static void assertAsGoodAsTheFirstNodes(Lab lab, String node) {
-    assertRunsWorkloadFromRegistry(lab, node);
-    assertThat(lab.must(node, "getent hosts kubernetes.default.svc.cluster.local"))
-        .startsWith("10.233.0.1 ");
-    // By the host's trusted CAs and its /etc/hosts, without containerd.
-    lab.must(node, "curl --fail --silent --show-error https://registry.site.test:5000/v2/");
-    lab.must(node, "test -x /sbin/apparmor_parser");
-  }
-
-  /// The image is pulled, and the pod answers another node across the overlay.
-  private static void assertRunsWorkloadFromRegistry(Lab lab, String node) {
-    String asker = node.equals("k8s-node4") ? "k8s-node5" : "k8s-node4";
-    String address =
-        lab.must(
-            STAYS,
-            """
-            set -e
-            kubectl run shop --image=registry.site.test:5000/shop:1 --image-pull-policy=Always \
-              --overrides='{"spec": {"nodeName": "%s", "terminationGracePeriodSeconds": 1}}' >&2
-            kubectl wait --for=condition=Ready --timeout=90s pod/shop >&2 ||
-              { kubectl describe pod shop; kubectl delete pod shop; exit 1; }
-            kubectl get pod shop -o jsonpath={.status.podIP}
-            """
-                .formatted(node));
-    LocalProgram.Ended answer = lab.sh(asker, "curl -sS -m 10 http://" + address + ":8080/origin");
-    lab.must(STAYS, "kubectl delete pod shop --timeout=90s");
-    assertThat(answer.mustBeOk()).as("the pod on %s", node).isEqualTo("from the registry\n");
-  }
-
-  private static void assertControlPlanes(Lab lab, List<String> hosts) {
-    GrownCluster cluster = new GrownCluster(lab);
-    cluster.assertEtcdOn(hosts.toArray(String[]::new));
-    cluster.assertControlPlanesOn(hosts, hosts);
-    for (String host : hosts) {
-      assertThat(lab.must(host, "cat /etc/kubernetes/manifests/*"))
-          .as("static pods of %s", host)
-          .doesNotContainPattern("(?i)(https?|no)_proxy");
-      Lab.until(
-          "metrics through the API server of " + host,
-          SOON,
-          () ->
-              cluster
-                  .kubectl(
-                      host,
-                      host,
-                      "https://127.0.0.1:6443",
-                      "get --raw /apis/metrics.k8s.io/v1beta1/nodes/" + host)
-                  .out()
-                  .contains("\"usage\""));
-      assertEncryptsAndAudits(lab, cluster, host);
-    }
-  }
-
-  private static void assertEncryptsAndAudits(Lab lab, GrownCluster cluster, String host) {
-    assertThat(
-            cluster.kubectlOn(
-                host, host, "get secret before -o 'go-template={{.data.word | base64decode}}'"))
-        .isEqualTo("written-before");
-    String name = "through-" + host + "-" + System.nanoTime();
-    cluster.kubectlOn(host, host, "create secret generic " + name + " --from-literal=a=b");
-    lab.must(
-        host,
-        "set -a; . /etc/etcd.env; etcdctl get /registry/secrets/default/%s | grep -a -q k8s:enc:secretbox"
-            .formatted(name));
-    Lab.until(
-        "the Secret in the audit log of " + host,
-        SOON,
-        () -> lab.sh(host, "grep -rq " + name + " /var/log/kubernetes/audit").exit() == 0);
-  }
-
-  /// No pod, no key, and no question to the cluster's DNS.
-  private static void assertLeft(Lab lab, String host) {
-    assertThat(lab.must(STAYS, "kubectl get nodes -o name")).doesNotContain(host);
-    assertThat(
-            lab.must(
-                host,
-                "pgrep -l 'kube|etcd|flanneld|httpd|pause'; resolvectl dns | grep 10.233.;"
-                    + " ls -d /etc/kubernetes /etc/ssl/etcd /var/lib/kubelet 2>/dev/null; true"))
-        .as("left on %s", host)
-        .isEmpty();
-  }
-
   private static void conformance() {
     LocalProgram.start(List.of("lab/conformance"), Map.of())
         .await(Duration.ofMinutes(40))
         .mustBeOk();
+  }
+
+  private static String[] upgrade(String... more) {
+    return Stream.concat(
+            Stream.of(
+                "upgrade",
+                "--to",
+                MINOR,
+                "--programs",
+                releases.toString(),
+                "--delete-emptydir-data",
+                "-i",
+                inventory(FIRST),
+                "--yes"),
+            Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  private static Kills kills(Lab lab, KillPoints points) {
+    return new Kills(points, new Kubegraft(lab, state), new Kubegraft(lab, other));
   }
 
   private static void run(Lab lab, String... words) {
