@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The care of a cluster of three control planes with etcd, and three workers. Each chapter leaves
-/// it healthy.
+/// Restores, defragmentation and rebuilds, which differ between etcd as a service and in pods. The
+/// cluster has three control planes with etcd, and three workers. Each chapter leaves it healthy.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CareStory {
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -77,13 +77,13 @@ abstract class CareStory {
         lab.isOfKubeadm() ? inPod : asService, kubegraft(lab, here), kubegraft(lab, there));
   }
 
-  private static String backUp(Lab lab) {
+  static String backUp(Lab lab) {
     return found(
         run(lab, "backup", "--into", here.toString(), "-o", "json").mustBeOk(),
         "/[^ \"]+\\.tar\\.gpg");
   }
 
-  private static String found(String text, String pattern) {
+  static String found(String text, String pattern) {
     return Pattern.compile(pattern)
         .matcher(text)
         .results()
@@ -94,10 +94,6 @@ abstract class CareStory {
 
   private static String name(Lab lab) {
     return lab.isOfKubeadm() ? "kubernetes" : "cluster.local";
-  }
-
-  private static List<String> onAll(Lab lab, String script) {
-    return Lab.HOSTS.stream().map(host -> lab.must(host, script)).toList();
   }
 
   private static void awaitHealth(Lab lab) {
@@ -119,8 +115,8 @@ abstract class CareStory {
         lab.kubectl("create", "configmap", "later", "-o", "jsonpath={.metadata.resourceVersion}");
     Lab.until(
         "the namespace is gone", LIMIT, () -> !lab.kubectl("get", "namespaces").contains("shop"));
-    List<String> kubelets = onAll(lab, "pgrep -x kubelet");
-    List<String> proxies = onAll(lab, "pgrep -x kube-proxy");
+    List<String> kubelets = lab.onAll("pgrep -x kubelet");
+    List<String> proxies = lab.onAll("pgrep -x kube-proxy");
     LocalProgram.Ended refused = run(lab, "restore", file, "--confirm", "another");
     assertThat(refused.exit()).isEqualTo(4);
     assertThat(refused.oneLine())
@@ -138,9 +134,9 @@ abstract class CareStory {
                 "/api/v1/configmaps?watch=1&timeoutSeconds=5&resourceVersion=" + seen))
         .contains("\"code\":410");
     assertThat(lab.labels("k8s-node6")).contains("later");
-    assertThat(onAll(lab, "pgrep -x kubelet"))
+    assertThat(lab.onAll("pgrep -x kubelet"))
         .zipSatisfy(kubelets, (now, was) -> assertThat(now).isNotEqualTo(was));
-    assertThat(onAll(lab, "pgrep -x kube-proxy"))
+    assertThat(lab.onAll("pgrep -x kube-proxy"))
         .zipSatisfy(proxies, (now, was) -> assertThat(now.lines()).doesNotContain(was.strip()));
 
     String undo = found(said, "(?<=kubegraft restore )\\S+before-restore\\S+");
@@ -153,34 +149,6 @@ abstract class CareStory {
         .contains("later")
         .doesNotContain("shop");
     run(lab, "verify").mustBeOk();
-  }
-
-  @Test
-  @Order(2)
-  void gpgTarAndEtcdutlRestoreABackupAsTheManualSays(Lab lab) {
-    lab.programs("etcd-3.6", there.resolve("bin"));
-    String manual =
-        found(LocalProgram.read(Path.of("docs/backups.md")), "(?s)(?<=```sh\\n).*?(?=```)");
-    String script =
-        """
-        cd "$0"; PATH=$PWD/bin:$PATH; mkdir -m 700 gnupg
-        gpg() { command gpg --homedir gnupg --no-autostart --batch --pinentry-mode loopback --passphrase secret "$@"; }
-        %s
-        etcd --data-dir restored >log 2>&1 &
-        trap "kill $!" EXIT
-        etcdctl --dial-timeout 30s --command-timeout 30s get --keys-only --prefix /registry/minions/
-        sha256sum <opened/hosts/k8s-node2/etc/kubernetes/pki/ca.key
-        """
-            .formatted(manual);
-    assertThat(
-            lab.in(
-                    Map.of("BACKUP", backUp(lab)),
-                    List.of("bash", "-eo", "pipefail", "-c", script, there.toString()))
-                .await()
-                .mustBeOk())
-        .contains(
-            "/registry/minions/k8s-node6",
-            lab.must("k8s-node1", "sha256sum </etc/kubernetes/pki/ca.key"));
   }
 
   @Test
@@ -252,7 +220,7 @@ abstract class CareStory {
 
   @Test
   @Order(4)
-  void aMemberWithLostDamagedOrDifferentDataIsAVoterAgain(Lab lab) {
+  void aMemberWithLostOrDamagedDataIsAVoterAgain(Lab lab) {
     // Not through the API, whose servers would remember it.
     lab.must("k8s-node1", ETCD + "ctl put /story RIGHT-VALUE");
     rebuild(
@@ -262,14 +230,9 @@ abstract class CareStory {
         "its data are damaged",
         false);
     rebuild(lab, "k8s-node1", "rm -r ../member", "its data are", true);
-    // In place, while it runs: at a start etcd would notice.
-    lab.must(
-        "k8s-node3",
-        "f=/var/lib/etcd/member/snap/db; for at in $(grep -abo RIGHT-VALUE $f | cut -d : -f 1); do printf WRONG | dd of=$f bs=1 seek=$at conv=notrunc; done");
-    rebuild(lab, "k8s-node3", "", "its data differ", false);
   }
 
-  private static void rebuild(Lab lab, String host, String harm, String verdict, boolean killed) {
+  static void rebuild(Lab lab, String host, String harm, String verdict, boolean killed) {
     String proxy = lab.must(host, "pgrep -x kube-proxy");
     if (!harm.isEmpty()) {
       lab.must(host, ETCD + "stop; cd /var/lib/etcd/member; " + harm + "; start");
@@ -303,66 +266,7 @@ abstract class CareStory {
   }
 
   @Test
-  @Order(5)
-  void allSixRebootAndNoClientNotices(Lab lab) {
-    List<String> boots = onAll(lab, "cat /proc/sys/kernel/random/boot_id");
-    String said;
-    try (Oracle _ = new Oracle(lab)) {
-      said =
-          run(lab, "reboot", "--yes", "--at-once", "2", "--run", "echo patched $(hostname)")
-              .mustBeOk();
-    }
-
-    System.out.println(said.substring(said.lastIndexOf("API client")));
-    assertThat(onAll(lab, "cat /proc/sys/kernel/random/boot_id"))
-        .doesNotContainAnyElementsOf(boots);
-    assertThat(lab.must("k8s-node5", "cat /var/log/kubegraft/run-*.log"))
-        .isEqualTo("patched k8s-node5\n");
-    for (String client : List.of("API", "etcd")) {
-      assertThat(said.replaceAll("READS|WRITES|FAILED|STALL", "").replaceAll("\\s+", " "))
-          .containsPattern(client + " client with failover [1-9]\\d* 0 [\\d.]+ m?s [1-9]\\d* 0 ");
-    }
-    assertThat(lab.kubectl("get", "nodes,configmaps", "-n", "kube-system"))
-        .doesNotContain("SchedulingDisabled", "kubegraft");
-  }
-
-  @Test
   @Order(6)
-  void aHostThatFailsStopsTheRunAndNoneRebootsTwice(Lab lab) {
-    List<String> two = List.of("k8s-node2", "k8s-node5");
-    two.forEach(host ->
-        lab.must(
-            host,
-            "touch /run/reboot-required /root/boots; printf '[Service]\\nExecStart=sh -c \"echo >>/root/boots\"\\n[Install]\\nWantedBy=multi-user.target\\n' >/etc/systemd/system/count.service; systemctl enable count"));
-    assertThat(
-            run(lab, "reboot", "k8s-node5", "--yes", "--run", "echo no mirror; exit 9").oneLine())
-        .contains("exit status 9", "no mirror");
-    LocalProgram.Ended hanging =
-        run(lab, "reboot", "k8s-node5", "--yes", "--run", "sleep 600", "--run-timeout", "2");
-    assertThat(hanging.oneLine()).contains("still runs");
-    lab.follow(hanging, "systemctl stop kubegraft-run");
-    lab.must("k8s-node5", "systemctl disable kubelet");
-    lab.follow(run(lab, "reboot", "--if-required", "--yes"), "systemctl enable kubelet");
-    // No look can foresee this: the kubelet needs a file that a boot deletes.
-    lab.must(
-        "k8s-node5",
-        "d=/etc/systemd/system/kubelet.service.d; mkdir -p $d; printf '[Unit]\\nConditionPathExists=/run/fine\\n' >$d/story.conf");
-
-    LocalProgram.Ended stopped = run(lab, "reboot", "--if-required", "--yes");
-
-    assertThat(stopped.oneLine()).contains("its kubelet has not started");
-    assertThat(lab.must("k8s-node2", "cat /root/boots")).isEmpty();
-    lab.must("k8s-node5", "touch /run/fine");
-    lab.follow(stopped, "systemctl start kubelet");
-    String[] again = command(lab, "reboot", "--if-required", "--yes");
-    kubegraft(lab, here).killedAt("reboot", "waiting: it", again);
-    kubegraft(lab, there).run(again).mustBeOk();
-    two.forEach(host -> assertThat(lab.must(host, "cat /root/boots")).isEqualTo("\n"));
-    assertThat(lab.kubectl("get", "nodes")).doesNotContain("SchedulingDisabled");
-  }
-
-  @Test
-  @Order(7)
   void withAllDataLostAndTwoHostsGoneRecoverTakesABackup(Lab lab) {
     lab.kubectl("create", "configmap", "saved");
     String file = backUp(lab);

@@ -3,7 +3,6 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -12,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Certificates that really end: renewed in time, expired while all runs, expired before a power
-/// cut, and on one worker alone.
+/// The chapters that differ between the cluster types: certificates are renewed in time, expire
+/// while the cluster runs, and expire before a power cut.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CertificateStory {
-  private static final String WORKER = "k8s-node4";
-  private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+  static final String WORKER = "k8s-node4";
+  static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
   private static final String ALL =
       KUBELET
           + " /etc/kubernetes/pki/apiserver*.crt /etc/kubernetes/pki/front-proxy-client.crt"
@@ -56,39 +55,6 @@ abstract class CertificateStory {
     kubegraft.watched(certs("renew", "--expiring=1y", "--yes")).ended().mustBeOk();
 
     assertThat(served(lab).lines()).hasSize(2).doesNotContainAnyElementsOf(before.lines().toList());
-    assertWorks(lab);
-  }
-
-  @Test
-  @Order(2)
-  void aSavedPlanAddsANameThatCurlAccepts(Lab lab) {
-    Kubegraft kubegraft = new Kubegraft(lab, here);
-    String saved = here.resolve("name.plan").toString();
-
-    kubegraft
-        .run(certs("renew", "--add-name=api.example.org", "--plan", "--out", saved))
-        .mustBeOk();
-    kubegraft.run("apply", saved).mustBeOk();
-
-    assertThat(
-            lab.must(
-                WORKER,
-                "curl -fsS --cacert /etc/kubernetes/pki/ca.crt --resolve api.example.org:6443:10.200.70.11 https://api.example.org:6443/livez"))
-        .isEqualTo("ok");
-    assertThat(lab.kubectl("-n", "kube-system", "get", "cm", "kubeadm-config", "-oyaml"))
-        .contains("api.example.org");
-  }
-
-  @Test
-  @Order(3)
-  void aWorkerThatWasOffForTooLongComesBackByApply(Lab lab) {
-    expire(lab, List.of(WORKER), KUBELET);
-    lab.off(WORKER);
-    lab.on(WORKER);
-    Lab.until("a silent node", Duration.ofMinutes(3), () -> !lab.ready(WORKER).equals("True"));
-
-    new Kubegraft(lab, here).apply(0, "-i", inventory());
-
     assertWorks(lab);
   }
 
@@ -133,25 +99,7 @@ abstract class CertificateStory {
         .isEqualTo(pods);
   }
 
-  /// That one can't be made to end sooner, so the command looks four years ahead.
-  @Test
-  @Order(6)
-  void anApiServerRestartsForTheCertificateInItsMemory(Lab lab) {
-    String inMemory =
-        "openssl s_client -connect 127.0.0.1:6443 -servername apiserver-loopback-client </dev/null 2>/dev/null | openssl x509 -noout -subject -serial";
-    String before = lab.must(Lab.CONTROL_PLANE, inMemory);
-
-    new Kubegraft(lab, here)
-        .run(certs("renew", "--expiring=4y", "--valid-for=4y", "--yes"))
-        .mustBeOk();
-
-    assertThat(lab.must(Lab.CONTROL_PLANE, inMemory))
-        .contains("apiserver-loopback-client")
-        .isNotEqualTo(before);
-    assertWorks(lab);
-  }
-
-  private String[] certs(String... words) {
+  String[] certs(String... words) {
     return Stream.of(Stream.of("certs"), Stream.of(words), Stream.of("-i", inventory()))
         .flatMap(all -> all)
         .toArray(String[]::new);
@@ -164,7 +112,7 @@ abstract class CertificateStory {
         "for at in 11:6443 14:10250; do openssl s_client -connect 10.200.70.$at </dev/null 2>/dev/null | openssl x509 -noout -serial; done");
   }
 
-  private static void expire(Lab lab, List<String> hosts, String files) {
+  static void expire(Lab lab, List<String> hosts, String files) {
     String cas =
         lab.must(
             Lab.CONTROL_PLANE,
@@ -184,7 +132,7 @@ abstract class CertificateStory {
   }
 
   /// By what only a cluster can do whose certificates are all in order.
-  private void assertWorks(Lab lab) {
+  void assertWorks(Lab lab) {
     assertThat(
             lab.kubectl("get", "secret", "stored", "-ogo-template={{.data.written|base64decode}}"))
         .isEqualTo("before");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -13,9 +14,10 @@ import org.junit.jupiter.api.Test;
 @Story(minutes = 32, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
 class KubesprayRotationIT extends RotationStory {
 
-  @Override
-  void begin(Lab lab, Kubegraft kubegraft) {
-    GrownSnapshot.boot(lab, kubegraft);
+  @BeforeAll
+  static void begin(Lab lab) {
+    GrownSnapshot.boot(lab, new Kubegraft(lab, here));
+    prepare(lab);
   }
 
   @Override
@@ -31,6 +33,71 @@ class KubesprayRotationIT extends RotationStory {
   @Override
   void run(Lab lab, String... words) {
     new Kubegraft(lab, here).watched(words).ended().mustBeOk();
+  }
+
+  @Test
+  @Order(10)
+  void withALongerCaTheKubeconfigFromBeforeGoesOn(Lab lab) {
+    new Kubegraft(lab, there)
+        .killedAt("longer-ca", "restarting", certs("renew", "--extend-ca=20y", "--yes"));
+    run(lab, certs("renew", "--extend-ca=20y", "--yes"));
+
+    sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
+    String lasts = " | openssl x509 -checkend 600000000\n";
+    String embedded = " | sed -n 's/.*certificate-authority-data: //p' | base64 -d" + lasts;
+    for (String host : lab.nodes()) {
+      lab.must(
+          host,
+          "set -e\ncat " + PKI + "ca.crt" + lasts + "cat /etc/kubernetes/kubelet.conf" + embedded);
+    }
+    sh(
+        lab,
+        "set -e\nkubectl -n kube-public get cm cluster-info -ojsonpath={.data.kubeconfig}"
+            + embedded
+            + "kubectl get cm kube-root-ca.crt -ojsonpath='{.data.ca\\.crt}'"
+            + lasts
+            + "cat "
+            + PKI
+            + "front-proxy-ca.crt"
+            + lasts);
+    new Kubegraft(lab, here)
+        .run(certs("renew", "--extend-ca=20y", "--plan", "--detailed-exitcode"))
+        .mustBeOk();
+    assertWorks(lab);
+  }
+
+  @Test
+  @Order(20)
+  void theOldServiceAccountKeyEndsWithTheLastRound(Lab lab) {
+    sh(
+        lab,
+        """
+        set -e
+        kubectl create token default >/root/before.token
+        kubectl create -f - <<'END'
+        {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
+         "metadata": {"name": "ci", "annotations": {"kubernetes.io/service-account.name": "default"}}}
+        END
+        """);
+    String before = "$(cat /root/before.token)";
+
+    run(lab, certs("rotate", "service-account-key", "--yes"));
+    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("200");
+    run(lab, certs("rotate", "service-account-key", "--finish", "--yes"));
+
+    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("401");
+    assertThat(
+            answerTo(
+                lab,
+                "-H \"Authorization: Bearer $(kubectl get secret ci -ojsonpath={.data.token} | base64 -d)\""))
+        .isEqualTo("200");
+    assertThat(
+            answerTo(
+                lab,
+                "-H \"Authorization: Bearer $(kubectl exec deploy/web -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)\""))
+        .as("the token of a pod without a role, which was not restarted")
+        .isEqualTo("200");
+    assertWorks(lab);
   }
 
   @Test

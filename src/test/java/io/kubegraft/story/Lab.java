@@ -249,6 +249,11 @@ final class Lab {
     return sh(host, script).mustBeOk();
   }
 
+  /// The same on each host.
+  List<String> onAll(String script) {
+    return HOSTS.stream().map(host -> must(host, script)).toList();
+  }
+
   /// The same, started and not waited for, with arguments of its own.
   LocalProgram.Running start(String host, String script, String arguments) {
     return LocalProgram.start(

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every CA and key is replaced on one cluster. After each, the old credential is refused by the
-/// real server, and a Secret from before is read.
+/// What the two rotation stories share. After each rotation, the real server refuses the old
+/// credential, and a Secret from before is read.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class RotationStory {
 
@@ -44,8 +44,12 @@ abstract class RotationStory {
   @TempDir static Path here;
   @TempDir static Path there;
 
-  /// Starts the cluster.
-  abstract void begin(Lab lab, Kubegraft kubegraft);
+  /// Leaves on a new cluster what the chapters check after a rotation.
+  static void prepare(Lab lab) {
+    lab.spreadImages();
+    lab.kubectl("create", "secret", "generic", "stored", "--from-literal=written=before");
+    sh(lab, "cp /etc/kubernetes/admin.conf /root/before.conf");
+  }
 
   abstract String inventory();
 
@@ -53,74 +57,6 @@ abstract class RotationStory {
 
   /// To its good end.
   abstract void run(Lab lab, String... words);
-
-  @Test
-  @Order(10)
-  void withALongerCaTheKubeconfigFromBeforeGoesOn(Lab lab) {
-    begin(lab, new Kubegraft(lab, here));
-    lab.spreadImages();
-    lab.kubectl("create", "secret", "generic", "stored", "--from-literal=written=before");
-    sh(lab, "cp /etc/kubernetes/admin.conf /root/before.conf");
-
-    run(lab, certs("renew", "--extend-ca=20y", "--yes"));
-
-    sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
-    String lasts = " | openssl x509 -checkend 600000000\n";
-    String embedded = " | sed -n 's/.*certificate-authority-data: //p' | base64 -d" + lasts;
-    for (String host : lab.nodes()) {
-      lab.must(
-          host,
-          "set -e\ncat " + PKI + "ca.crt" + lasts + "cat /etc/kubernetes/kubelet.conf" + embedded);
-    }
-    sh(
-        lab,
-        "set -e\nkubectl -n kube-public get cm cluster-info -ojsonpath={.data.kubeconfig}"
-            + embedded
-            + "kubectl get cm kube-root-ca.crt -ojsonpath='{.data.ca\\.crt}'"
-            + lasts
-            + "cat "
-            + PKI
-            + "front-proxy-ca.crt"
-            + lasts);
-    new Kubegraft(lab, here)
-        .run(certs("renew", "--extend-ca=20y", "--plan", "--detailed-exitcode"))
-        .mustBeOk();
-    assertWorks(lab);
-  }
-
-  @Test
-  @Order(20)
-  void theOldServiceAccountKeyEndsWithTheLastRound(Lab lab) {
-    sh(
-        lab,
-        """
-        set -e
-        kubectl create token default >/root/before.token
-        kubectl create -f - <<'END'
-        {"apiVersion": "v1", "kind": "Secret", "type": "kubernetes.io/service-account-token",
-         "metadata": {"name": "ci", "annotations": {"kubernetes.io/service-account.name": "default"}}}
-        END
-        """);
-    String before = "$(cat /root/before.token)";
-
-    run(lab, certs("rotate", "service-account-key", "--yes"));
-    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("200");
-    run(lab, certs("rotate", "service-account-key", "--finish", "--yes"));
-
-    assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("401");
-    assertThat(
-            answerTo(
-                lab,
-                "-H \"Authorization: Bearer $(kubectl get secret ci -ojsonpath={.data.token} | base64 -d)\""))
-        .isEqualTo("200");
-    assertThat(
-            answerTo(
-                lab,
-                "-H \"Authorization: Bearer $(kubectl exec deploy/web -- cat /var/run/secrets/kubernetes.io/serviceaccount/token)\""))
-        .as("the token of a pod without a role, which was not restarted")
-        .isEqualTo("200");
-    assertWorks(lab);
-  }
 
   /// Rounds 1 and 2.
   void useAnotherCa(Lab lab, String... more) {
@@ -166,26 +102,6 @@ abstract class RotationStory {
         Stream.of(new String[] {"rotate", "ca"}, options, more)
             .flatMap(Stream::of)
             .toArray(String[]::new));
-  }
-
-  @Test
-  @Order(35)
-  void theOldCaOfTheFrontProxyEndsWithTheLastRound(Lab lab) {
-    sh(
-        lab,
-        "cd "
-            + PKI
-            + "; cat front-proxy-client.crt front-proxy-client.key >/root/proxy.pem; sed -n 3p front-proxy-ca.crt >/root/proxy.line");
-    String asAnybody =
-        "--cert /root/proxy.pem -H 'X-Remote-User: anybody' -H 'X-Remote-Group: system:masters'";
-    Kubegraft kubegraft = new Kubegraft(lab, here);
-
-    kubegraft.watched(certs("rotate", "front-proxy-ca", "--yes")).ended().mustBeOk();
-    assertThat(answerTo(lab, asAnybody)).isEqualTo("200");
-    run(lab, certs("rotate", "front-proxy-ca", "--finish", "--yes"));
-
-    assertThat(answerTo(lab, asAnybody)).isEqualTo("401");
-    sh(lab, "! kubectl get cm -A -oyaml | grep -F -f /root/proxy.line");
   }
 
   @Test
@@ -269,7 +185,7 @@ abstract class RotationStory {
   }
 
   /// The status that every API server gives to a client with these options of curl.
-  private String answerTo(Lab lab, String options) {
+  String answerTo(Lab lab, String options) {
     return controlPlanes().stream()
         .map(host ->
             sh(
