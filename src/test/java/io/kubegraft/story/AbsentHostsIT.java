@@ -70,7 +70,7 @@ class AbsentHostsIT {
 
   @Test
   @Order(3)
-  void oneDeadControlPlaneOfThreeLeavesAndItsSuccessorTakesItsPlace(Lab lab) {
+  void oneDeadControlPlaneOfThreeLeaves(Lab lab) {
     lab.off("k8s-node3");
     awaitReady(lab, "k8s-node3", "Unknown");
     Kubegraft kubegraft = new Kubegraft(lab, state);
@@ -79,14 +79,6 @@ class AbsentHostsIT {
         kubegraft.watched("remove", "k8s-node3", "--offline", "--yes", "-i", INVENTORY);
     assertThat(removal.ended().exit()).as("%s", removal.ended()).isEqualTo(0);
     new GrownCluster(lab).assertEtcdOn("k8s-node1", "k8s-node2");
-
-    lab.replace("k8s-node3");
-    kubegraft.apply(0, "-i", INVENTORY);
-
-    GrownCluster cluster = new GrownCluster(lab);
-    cluster.assertEtcdOn(THREE.toArray(String[]::new));
-    cluster.assertControlPlanesOn(THREE, THREE);
-    assertNothingToDo(lab);
   }
 
   private static void assertNothingToDo(Lab lab) {

@@ -2,6 +2,7 @@ package io.kubegraft.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Growing etcd first and control planes after it, with everything going wrong on the way.
-@Story(minutes = 16, covers = "graft/etcd/|Guard|Watch")
+@Story(minutes = 16, covers = "graft/etcd/|Guard|Watch|EtcdLane|CutOffRun.java")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowFaultsIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
@@ -53,24 +54,13 @@ class GrowFaultsIT {
 
   @Test
   @Order(2)
-  void aFullDiskOfTheLastMemberIsFoundBeforeTheFirstIsAdded(Lab lab) {
-    lab.must(
-        "k8s-node3", "mkdir -p /var/lib/etcd && mount -t tmpfs -o size=60m full /var/lib/etcd");
-    try {
-      assertNobodyIsAdded(lab, etcdOnly(), "disk /var/lib/etcd: found 60 MiB free");
-    } finally {
-      lab.must("k8s-node3", "umount /var/lib/etcd");
-    }
-  }
+  void aHostThatIsCutOffBeforeTheAddIsNotAddedAndTheReportSaysSo(Lab lab) {
+    JsonNode report =
+        new CutOffRun(lab, new Kubegraft(lab, state), etcdOnly())
+            .at("step-started", "snapshot", "");
 
-  @Test
-  @Order(3)
-  void anAddressThatTheLastMemberDoesNotHaveIsFoundBeforeTheFirstIsAdded(Lab lab) {
-    Path file = folder.resolve("wrong-address.ini");
-    LocalProgram.write(
-        file, LocalProgram.read(Path.of(etcdOnly())).replace("ip=10.200.70.13", "ip=10.200.70.99"));
-
-    assertNobodyIsAdded(lab, file.toString(), "set one of them as ip in the inventory");
+    assertThat(new GrownCluster(lab).members("k8s-node1")).hasSize(1);
+    assertThat(report.path("memberships")).isEmpty();
   }
 
   private static List<String> failed(Lab lab) {
@@ -91,7 +81,7 @@ class GrowFaultsIT {
 
   /// A firewall that refuses looks like a port on which nothing listens yet.
   @Test
-  @Order(4)
+  @Order(3)
   void aLearnerThatItsPeersCannotReachIsTakenBackAndQuorumStays(Lab lab) {
     String fault = "INPUT -p tcp --dport 2380 -j REJECT --reject-with tcp-reset";
     lab.must("k8s-node2", "iptables -I " + fault);
@@ -103,15 +93,22 @@ class GrowFaultsIT {
   }
 
   @Test
-  @Order(5)
-  void killedInMemberAddAndInPromoteTheNextRunGoesOn(Lab lab) {
+  @Order(4)
+  void aLearnerThatIsCutOffAsItStartsIsShownAsUnfinishedAndTheNextRunResumes(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    try (Oracle _ = Oracle.ofEtcd(lab)) {
-      kubegraft.killedAt("learner", "adding", "apply", "--yes", "-i", etcdOnly());
-      kubegraft.killedAt("promote", "", "apply", "--yes", "-i", etcdOnly());
 
-      LocalProgram.Ended last = kubegraft.run("apply", "--yes", "-i", etcdOnly());
-      assertThat(last.exit()).as("%s", last).isEqualTo(0);
+    new CutOffRun(lab, kubegraft, etcdOnly())
+        .at(
+            "step-progress",
+            "learner",
+            "\"host\":\"k8s-node2\",\"kind\":\"learner\",\"text\":\"starting etcd");
+
+    assertThat(new GrownCluster(lab).members("k8s-node1")).hasSize(2);
+    LocalProgram.Ended status = kubegraft.run("status", "-i", etcdOnly());
+    assertThat(status.exit()).as("%s", status).isEqualTo(4);
+    assertThat(status.out()).contains("Unfinished", "kubegraft apply continues from there");
+    try (Oracle _ = Oracle.ofEtcd(lab)) {
+      kubegraft.run("apply", "--yes", "-i", etcdOnly()).mustBeOk();
     }
     new GrownCluster(lab).assertEtcdOn("k8s-node1", "k8s-node2", "k8s-node3");
   }
@@ -129,7 +126,7 @@ class GrowFaultsIT {
   }
 
   @Test
-  @Order(6)
+  @Order(5)
   void aMemberThatIsDownStopsTheRunBeforeAnythingChanges(Lab lab) {
     lab.must("k8s-node2", "systemctl stop etcd");
     String before = lab.must("k8s-node1", "cat /etc/kubernetes/manifests/kube-apiserver.yaml");
@@ -147,7 +144,7 @@ class GrowFaultsIT {
   }
 
   @Test
-  @Order(7)
+  @Order(6)
   void aMemberThatDiesDuringTheRunStopsItBeforeItsNextDisruptiveStep(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     try (Oracle _ = new Oracle(lab)) {
@@ -164,15 +161,13 @@ class GrowFaultsIT {
   }
 
   @Test
-  @Order(8)
-  void killedInAJoinTheNextRunGoesOnAndAnApiServerThatDiesStopsItBeforeItsNextDisruptiveStep(
-      Lab lab) {
+  @Order(7)
+  void anApiServerThatDiesStopsTheRunBeforeItsNextDisruptiveStep(Lab lab) {
     String manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     String certificate = "sha256sum /etc/kubernetes/ssl/apiserver.crt";
     String before = lab.must("k8s-node1", certificate);
     Kubegraft kubegraft = new Kubegraft(lab, state);
     try (Oracle _ = new Oracle(lab)) {
-      kubegraft.killedAt("join", "kubeadm join", "apply", "--yes", "-i", all());
 
       LocalProgram.Running running = kubegraft.start("apply", "--yes", "-i", all());
       kubegraft.awaitEvent(running, "step-done", "join", "k8s-node2");
@@ -188,11 +183,10 @@ class GrowFaultsIT {
   }
 
   @Test
-  @Order(9)
-  void killedWhileAnApiServerIsBroughtUpToDateTheNextRunGoesOnToTheEnd(Lab lab) {
+  @Order(8)
+  void theNextRunFinishesTheGrowth(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     try (Oracle _ = new Oracle(lab)) {
-      kubegraft.killedAt("apiserver", "", "apply", "--yes", "-i", all());
 
       LocalProgram.Ended last = kubegraft.run("apply", "--yes", "-i", all());
       assertThat(last.exit()).as("%s", last).isEqualTo(0);

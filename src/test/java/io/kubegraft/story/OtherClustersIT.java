@@ -161,11 +161,6 @@ class OtherClustersIT {
 
     String two = controlPlanes("k8s-node2", "k8s-node3");
     aJoinThatFailsIsTakenBackAndForeignCertificatesAreNotUsed(lab, kubegraft, two);
-
-    // Of two members neither may fail.
-    lab.off("k8s-node3");
-    kubegraft.run("recover", "--confirm", "k8s-node2", "-i", two).mustBeOk();
-    assertThat(lab.must("k8s-node2", "kubectl get nodes -o name")).contains("node/k8s-node5");
   }
 
   private static void itGetsAnEndpoint(

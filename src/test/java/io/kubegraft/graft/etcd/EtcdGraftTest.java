@@ -2,6 +2,7 @@ package io.kubegraft.graft.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,6 +15,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.observe.host.SilentPort;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
@@ -118,6 +120,39 @@ class EtcdGraftTest {
     assertThat(state.members().stream().map(EtcdMember::id).toList()).containsAll(idsBefore);
     assertThat(hosts.host(2).path("/var/lib/etcd/.kubegraft-learner")).doesNotExist();
     assertThat(hosts.host(2).path("/run/systemd/system/etcd.service.d")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"adding etcd2", "starting etcd.service"})
+  void aHostThatIsLostLeavesALearnerThatIsReportedAndResumed(String when) throws Exception {
+    hosts.makeReady(2);
+    List<String> progress = new ArrayList<>();
+    Host lost =
+        new HostThatTells(
+            hosts.host(2),
+            _ -> {
+              if (progress.contains(when)) {
+                throw new RemoteException(
+                    "k8s-node2",
+                    RemoteException.Kind.LOST,
+                    "k8s-node2: connection lost",
+                    Next.apply());
+              }
+            });
+
+    StepException failure =
+        catchThrowableOfType(
+            StepException.class, () -> hosts.add(2, lost).act((text, _, _) -> progress.add(text)));
+
+    String learner = hosts.learner();
+    assertThat(failure)
+        .hasMessageContaining("k8s-node2: connection lost")
+        .hasMessageContaining(
+            "Member %s (%s) is still on etcd's list; it has no vote", learner, hosts.peerUrl(2));
+    assertThat(hosts.state().voters()).hasSize(1);
+    RealEtcdHosts.carryOut(hosts.add(2));
+    RealEtcdHosts.carryOut(hosts.promote(2));
+    assertThat(hosts.state().voters()).extracting(EtcdMember::id).hasSize(2).contains(learner);
   }
 
   @Test

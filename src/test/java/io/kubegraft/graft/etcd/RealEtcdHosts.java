@@ -12,6 +12,7 @@ import io.kubegraft.observe.etcd.EtcdDoor;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Identity;
 import io.kubegraft.remote.FreePort;
+import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import java.io.IOException;
 import java.io.InputStream;
@@ -322,11 +323,14 @@ public final class RealEtcdHosts implements AutoCloseable {
             List.of()));
   }
 
-  /// The hosts before it call on it.
   Work add(int number) throws IOException {
+    return add(number, host(number));
+  }
+
+  /// @param newcomer a wrapper of that host
+  Work add(int number, Host newcomer) throws IOException {
     EtcdAction.AddLearner action = adding(number);
-    return new LearnerJoin(
-        host(number), api(), action, inbound(number, action), Duration.ofSeconds(4));
+    return new LearnerJoin(newcomer, api(), action, inbound(number, action), Duration.ofSeconds(4));
   }
 
   Work preflight(int number) throws IOException {

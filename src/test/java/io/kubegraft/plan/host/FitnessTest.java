@@ -1218,6 +1218,8 @@ class FitnessTest {
     void hasTheAddressThatTheInventoryGivesIt() {
       assertThat(row("address", it -> it.addresses = Set.of("10.0.2.15")).verdict().fit())
           .isFalse();
+      assertThat(howTo(row("address", it -> it.addresses = Set.of("10.0.2.15"))))
+          .contains("set one of them as ip in the inventory");
       assertThat(rows("address", Expectations.bare("k8s-node6"), _ -> {})).isEmpty();
     }
 
