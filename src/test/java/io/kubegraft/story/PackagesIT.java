@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each package is installed on a host of the lab, and a user who is not root adds a worker with
-/// it. So does a clone, and so do the examples of pipelines.
+/// Each package is installed on a host of the lab, and a user who is not root plans a worker with
+/// it, and with a clone. They all have the same jars, so only the .deb and the example pipelines
+/// add the worker.
 @Story(minutes = 14, covers = "^dist/|^kubegraft$|^pom.xml|^examples/pipelines/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackagesIT {
@@ -29,6 +31,7 @@ class PackagesIT {
   private static final String WORKER = "k8s-node6";
   private static final String HOME = "/home/operator";
   private static final String APPLY = " apply --yes -i inventory.ini";
+  private static final String PLAN = " plan -i inventory.ini";
 
   @TempDir static Path folder;
 
@@ -128,24 +131,24 @@ class PackagesIT {
   void theTarAndTheZip(Lab lab) {
     lab.must(DESK, "apt-get remove -y kubegraft && test ! -e /usr/lib/kubegraft");
     desk(lab, DESK, ".tar.gz");
-    addsAWorker(
+    plansAWorker(
         lab,
         () ->
             as(
                 lab,
                 DESK,
-                "tar -xzf *.tar.gz; ln -s kubegraft-*/bin/kubegraft link; ./link" + APPLY));
+                "tar -xzf *.tar.gz; ln -s kubegraft-*/bin/kubegraft link; ./link" + PLAN));
 
     desk(lab, DESK, ".zip");
     lab.install(Path.of("/usr/bin/unzip"), DESK, "/usr/local/bin/unzip");
-    addsAWorker(
+    plansAWorker(
         lab,
         () ->
             as(
                 lab,
                 DESK,
                 "mv kubegraft-*/runtime java; unzip -qd zip *.zip; JAVA_HOME=~/java zip/*/bin/kubegraft"
-                    + APPLY));
+                    + PLAN));
   }
 
   @Test
@@ -154,7 +157,7 @@ class PackagesIT {
     LocalProgram.run(List.of("lab/lab", "reset", DESK, "--as", "dnf")).mustBeOk();
     desk(lab, DESK, ".rpm");
     lab.must(DESK, "dnf install -y " + HOME + "/*.rpm");
-    addsAWorker(lab, () -> as(lab, DESK, "kubegraft" + APPLY));
+    plansAWorker(lab, () -> as(lab, DESK, "kubegraft" + PLAN));
     lab.must(
         DESK, "rpm --verify kubegraft && rpm --erase kubegraft && test ! -e /usr/lib/kubegraft");
   }
@@ -233,7 +236,7 @@ class PackagesIT {
         .await(Duration.ofMinutes(15))
         .mustBeOk();
 
-    addsAWorker(
+    plansAWorker(
         lab,
         () ->
             lab.in(
@@ -243,7 +246,7 @@ class PackagesIT {
                         "-ec",
                         nobody
                             + "'kubegraft/kubegraft"
-                            + APPLY
+                            + PLAN
                             + " --private-key $D/.ssh/id_ed25519 -e ansible_ssh_common_args=-oUserKnownHostsFile=$D/.ssh/known_hosts'"))
                 .await()
                 .mustBeOk());
@@ -267,6 +270,12 @@ class PackagesIT {
     assertThat(lab.nodes()).doesNotContain(WORKER);
     adding.run();
     lab.assertInService(WORKER);
+  }
+
+  private static void plansAWorker(Lab lab, Supplier<String> planning) {
+    lab.blank(WORKER);
+
+    assertThat(planning.get()).contains("1 worker to add");
   }
 
   /// Its user gets a package, a key and an inventory.
