@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -33,6 +34,7 @@ final class OnLab
     implements ExecutionCondition,
         ParameterResolver,
         BeforeAllCallback,
+        BeforeEachCallback,
         AfterAllCallback,
         TestExecutionExceptionHandler,
         LifecycleMethodExecutionExceptionHandler,
@@ -45,6 +47,7 @@ final class OnLab
 
   // JUnit makes one of these for each class.
   private Instant started = Instant.EPOCH;
+  private Instant testStarted = Instant.EPOCH;
   private boolean failed;
   private long testsPassed;
 
@@ -77,6 +80,21 @@ final class OnLab
   }
 
   @Override
+  public void beforeEach(ExtensionContext context) {
+    testStarted = Instant.now();
+  }
+
+  /// Maven reports only when a whole story ends, which can take half an hour.
+  private void print(String result, ExtensionContext context) {
+    System.out.printf(
+        "%s in %d s: %s.%s%n",
+        result,
+        Duration.between(testStarted, Instant.now()).toSeconds(),
+        name(context),
+        context.getRequiredTestMethod().getName());
+  }
+
+  @Override
   public void handleTestExecutionException(ExtensionContext context, Throwable failure)
       throws Throwable {
     throw withLogs(context, failure);
@@ -105,6 +123,7 @@ final class OnLab
 
   @Override
   public void testSuccessful(ExtensionContext context) {
+    print("passed", context);
     if (context.getRequiredTestMethod().isAnnotationPresent(Test.class)) {
       testsPassed++;
     }
@@ -115,6 +134,7 @@ final class OnLab
 
   @Override
   public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+    print("FAILED", context);
     failed = true;
     held(context).lab().endStory(true);
   }
