@@ -120,11 +120,16 @@ class DownloadTest {
     "$server/cut, (18)"
   })
   void aFailedDownloadNamesItsCauseAndKeepsNothing(String mirror, String cause) throws Exception {
-    assertThat(get("releases", "kubernetes-1.35", "dl_k8s_io_url=" + mirror))
+    String failed = get("releases", "kubernetes-1.35", "dl_k8s_io_url=" + mirror);
+
+    assertThat(failed)
         .startsWith("exit 1")
         .contains("/kube-apiserver", cause, "Next: lab/lab up --source distribution")
         .doesNotContain("secret");
     assertThat(cached()).isEmpty();
+    String advised = failed.replaceFirst("(?s).*Next: .* --source (\\w+).*", "$1");
+    assertThat(get(advised, "kubernetes-1.35", "dl_k8s_io_url=" + mirror))
+        .isEqualTo("exit 0\nto compile: kubernetes-1.35\n");
   }
 
   @Test

@@ -75,6 +75,20 @@ class TestScriptTest {
     assertThat(sh(command)).contains(cause, "\nNext: " + next).endsWith("exit " + exit);
   }
 
+  /// Maven writes the jar before it has copied all libraries.
+  @Test
+  void theLauncherRepeatsABuildThatWasInterrupted() throws Exception {
+    assertThat(
+            sh(
+                """
+                mkdir -p src/main; echo '  <version>1</version>' >pom.xml
+                echo 'mkdir -p target/lib; touch target/kubegraft-1.jar; echo mvn >>builds; exit $CODE' >bin/mvn
+                for code in 130 0 0; do CODE=$code KUBEGRAFT_BUILD_ONLY=1 ./kubegraft 2>/dev/null || echo failed; done
+                cat builds
+                """))
+        .isEqualTo("failed\nmvn\nmvn\nexit 0");
+  }
+
   /// The first tier installs nothing, so it would skip such a test, and no tier would run it.
   @Test
   void aTestThatNeedsADaemonAPackageOrRootIsTaggedForTheClusterTier() throws IOException {
