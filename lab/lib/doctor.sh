@@ -92,17 +92,15 @@ doctor_memory() {
 
 doctor_disk() {
   mkdir -p "$CACHE" 2>/dev/null || { echo "the cache folder $CACHE can't be made: set KUBEGRAFT_CACHE to a folder on another disk"; return 0; }
-  local free
-  free=$(df --output=avail -k "$CACHE" | tail -n1)
-  [ "$free" -ge $((6 * 1024 * 1024)) ] || echo "$CACHE has $((free / 1024 / 1024)) GiB free: 6 are needed, 12 for the first build; free disk space, or set KUBEGRAFT_CACHE to a folder on another disk"
   doctor_eviction
 }
 
 # A kubelet evicts every pod that it may when less than 15 % of the disk with its images is free, whatever its size.
+# Six hosts write about 6 GiB while a cluster grows and is upgraded.
 doctor_eviction() {
   local size free need
   read -r size free < <(df --output=size,avail -k "$CACHE" | tail -n1)
-  need=$((size * 15 / 100 + 2 * 1024 * 1024))
+  need=$((size * 15 / 100 + 6 * 1024 * 1024))
   [ "$free" -ge "$need" ] || echo "the disk of $CACHE has $((free / 1024 / 1024)) GiB free of $((size / 1024 / 1024)), and the lab needs $((need / 1024 / 1024 + 1)): kubelets evict pods when less than 15 % is free; free disk space, or set KUBEGRAFT_CACHE to another disk"
 }
 
