@@ -6,6 +6,10 @@ import java.util.stream.Stream;
 
 /// What to do next, in order.
 public record Next(List<Hint> hints) {
+  /// Goes before an advised etcdctl. A login may have a proxy from /etc/environment, and a site's
+  /// proxy does not reach the members.
+  public static final String NO_PROXY = "NO_PROXY=*";
+
   private static final Next NONE = new Next(List.of());
   private static final String GOES_ON = "continues from the current state";
 

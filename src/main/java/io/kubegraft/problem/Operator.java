@@ -120,7 +120,12 @@ public record Operator(
                   .map(host -> ssh(host, "kubectl " + KUBECONFIG + " " + arguments))
                   .orElse("kubectl " + arguments);
           case Hint.Etcdctl(String host, String arguments, _) ->
-              ssh(host, "set -a; . /etc/etcd.env; ETCDCTL_API=3 etcdctl " + arguments);
+              ssh(
+                  host,
+                  "set -a; . /etc/etcd.env; "
+                      + Next.NO_PROXY
+                      + " ETCDCTL_API=3 etcdctl "
+                      + arguments);
           case Hint.Edit(String file, String change, _) -> "edit " + file + ": " + change;
           case Hint.Words(String text) -> text;
         };

@@ -104,7 +104,8 @@ class AdvisedReadsIT {
         Next.on(
             Lab.CONTROL_PLANE, "openssl x509 -noout -text -in /etc/kubernetes/ssl/apiserver.crt"));
     all.add(Next.on(Lab.CONTROL_PLANE, "grep ETCD_INITIAL_CLUSTER= /etc/etcd.env"));
-    all.add(Next.on(Lab.CONTROL_PLANE, "curl -vk https://10.200.70.11:6443/readyz"));
+    all.add(
+        Next.on(Lab.CONTROL_PLANE, "curl -vk --noproxy \"*\" https://10.200.70.11:6443/readyz"));
     return all;
   }
 
@@ -131,5 +132,18 @@ class AdvisedReadsIT {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// Nothing listens at this proxy's address, so a request through it fails.
+  @Test
+  void anAdvisedEtcdctlBypassesTheProxyOfALogin(Lab lab) {
+    lab.resetAfterwards();
+    lab.must(
+        Lab.CONTROL_PLANE,
+        "printf '%s=http://127.0.0.1:9\\n' https_proxy HTTPS_PROXY >>/etc/environment");
+    Next advice = Next.etcdctl(Lab.CONTROL_PLANE, "endpoint health --cluster");
+
+    assertThat(lab.shell(advice.inWords(Operator.unknown()) + " 2>&1"))
+        .contains("https://10.200.70.11:2379 is healthy");
   }
 }

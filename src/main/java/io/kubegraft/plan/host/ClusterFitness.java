@@ -164,7 +164,7 @@ final class ClusterFitness {
             ? cluster.endpoint()
             : cluster.endpoint() + " (" + cluster.asked() + " in the other nodes' /etc/hosts)";
     String wanted = "a connection to " + at;
-    Next look = Next.on(host, "curl -vk https://" + cluster.asked() + "/readyz");
+    Next look = Next.on(host, "curl -vk --noproxy \"*\" https://" + cluster.asked() + "/readyz");
     Optional<Reach> reach = Optional.ofNullable(facts.reaches().get(cluster.asked()));
     if (reach.isEmpty()) {
       return FitnessRow.unknown("API", wanted, look);

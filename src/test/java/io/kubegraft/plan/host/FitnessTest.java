@@ -1432,7 +1432,7 @@ class FitnessTest {
       for (Reach closed : List.of(Reach.REFUSED, Reach.SILENT, Reach.NO_WAY)) {
         assertThat(howTo(row("API", it -> it.reaches.put("10.200.70.11:6443", closed))))
             .as("%s", closed)
-            .contains("curl -vk https://10.200.70.11:6443/readyz");
+            .contains("curl -vk --noproxy \"*\" https://10.200.70.11:6443/readyz");
       }
       assertThat(row("API", it -> it.reaches.clear()).found()).isEqualTo("unknown");
       assertThat(rows("API", Expectations.bare("k8s-node6"), _ -> {})).isEmpty();
