@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 /// What to do next, in order.
 public record Next(List<Hint> hints) {
   /// Goes before an advised etcdctl. A login may have a proxy from /etc/environment, and a site's
-  /// proxy does not reach the members.
-  public static final String NO_PROXY = "NO_PROXY=*";
+  /// proxy does not reach the members. Go releases differ in which spelling they prefer.
+  public static final String NO_PROXY = "no_proxy=* NO_PROXY=*";
 
   private static final Next NONE = new Next(List.of());
   private static final String GOES_ON = "continues from the current state";

@@ -87,8 +87,8 @@ class NextTest {
   void etcdctlBringsItsCertificatesAndItsApi() {
     assertThat(Next.etcdctl("k8s-node6", "member list").inWords(OPERATOR))
         .isEqualTo(
-            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"set -a; . /etc/etcd.env; NO_PROXY=*"
-                + " ETCDCTL_API=3 etcdctl member list\"'");
+            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"set -a; . /etc/etcd.env; no_proxy=*"
+                + " NO_PROXY=* ETCDCTL_API=3 etcdctl member list\"'");
   }
 
   @Test

@@ -140,7 +140,7 @@ class AdvisedReadsIT {
     lab.resetAfterwards();
     lab.must(
         Lab.CONTROL_PLANE,
-        "printf '%s=http://127.0.0.1:9\\n' https_proxy HTTPS_PROXY >>/etc/environment");
+        "printf '%s=http://127.0.0.1:9\\n' https_proxy HTTPS_PROXY >>/etc/environment; echo no_proxy=localhost >>/etc/environment");
     Next advice = Next.etcdctl(Lab.CONTROL_PLANE, "endpoint health --cluster");
 
     assertThat(lab.shell(advice.inWords(Operator.unknown()) + " 2>&1"))
