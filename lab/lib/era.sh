@@ -40,7 +40,8 @@ era_set() {
 era_choose() {
   local running=''
   [ ! -e "$RUN/era" ] || running=$(cat "$RUN/era")
-  export LAB_ETCD=${2:-$(running_etcd)}
+  export LAB_ETCD=${2:-}
+  [ "${1:-$running}" != "$running" ] || LAB_ETCD=${2:-$(running_etcd)}
   [[ -z $LAB_ETCD || -d $LAB_DIR/programs/etcd-$LAB_ETCD ]] || fail "the lab has no etcd $LAB_ETCD; see lab/programs/etcd-*"
   era_set "${1:-${KUBEGRAFT_LAB_KUBERNETES:-${running:-$ERA_DEFAULT}}}"
 }
