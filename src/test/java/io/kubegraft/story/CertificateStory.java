@@ -3,6 +3,7 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
@@ -11,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The chapters that differ between the cluster types: certificates are renewed in time, expire
-/// while the cluster runs, and expire before a power cut.
+/// The chapters that differ with the cluster type or the number of API servers: certificates are
+/// renewed in time, and expire on a worker, while the cluster runs, and before a power cut.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class CertificateStory {
   static final String WORKER = "k8s-node4";
-  static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+  private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
   private static final String ALL =
       KUBELET
           + " /etc/kubernetes/pki/apiserver*.crt /etc/kubernetes/pki/front-proxy-client.crt"
@@ -55,6 +56,19 @@ abstract class CertificateStory {
     kubegraft.watched(certs("renew", "--expiring=1y", "--yes")).ended().mustBeOk();
 
     assertThat(served(lab).lines()).hasSize(2).doesNotContainAnyElementsOf(before.lines().toList());
+    assertWorks(lab);
+  }
+
+  @Test
+  @Order(3)
+  void aWorkerThatWasOffForTooLongComesBackByApply(Lab lab) {
+    expire(lab, List.of(WORKER), KUBELET);
+    lab.off(WORKER);
+    lab.on(WORKER);
+    Lab.until("a silent node", Duration.ofMinutes(3), () -> !lab.ready(WORKER).equals("True"));
+
+    new Kubegraft(lab, here).apply(0, "-i", inventory());
+
     assertWorks(lab);
   }
 
@@ -99,6 +113,24 @@ abstract class CertificateStory {
         .isEqualTo(pods);
   }
 
+  /// That one can't be made to end sooner, so the command looks four years ahead.
+  @Test
+  @Order(6)
+  void anApiServerRestartsForTheCertificateInItsMemory(Lab lab) {
+    String inMemory =
+        "openssl s_client -connect 127.0.0.1:6443 -servername apiserver-loopback-client </dev/null 2>/dev/null | openssl x509 -noout -subject -serial";
+    String before = lab.must(Lab.CONTROL_PLANE, inMemory);
+
+    new Kubegraft(lab, here)
+        .run(certs("renew", "--expiring=4y", "--valid-for=4y", "--yes"))
+        .mustBeOk();
+
+    assertThat(lab.must(Lab.CONTROL_PLANE, inMemory))
+        .contains("apiserver-loopback-client")
+        .isNotEqualTo(before);
+    assertWorks(lab);
+  }
+
   String[] certs(String... words) {
     return Stream.of(Stream.of("certs"), Stream.of(words), Stream.of("-i", inventory()))
         .flatMap(all -> all)
@@ -112,7 +144,7 @@ abstract class CertificateStory {
         "for at in 11:6443 14:10250; do openssl s_client -connect 10.200.70.$at </dev/null 2>/dev/null | openssl x509 -noout -serial; done");
   }
 
-  static void expire(Lab lab, List<String> hosts, String files) {
+  private static void expire(Lab lab, List<String> hosts, String files) {
     String cas =
         lab.must(
             Lab.CONTROL_PLANE,
@@ -132,7 +164,7 @@ abstract class CertificateStory {
   }
 
   /// By what only a cluster can do whose certificates are all in order.
-  void assertWorks(Lab lab) {
+  private void assertWorks(Lab lab) {
     assertThat(
             lab.kubectl("get", "secret", "stored", "-ogo-template={{.data.written|base64decode}}"))
         .isEqualTo("before");

@@ -142,6 +142,7 @@ class KubeadmChainIT {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     String all = inventory("k8s-node1", "k8s-node2");
     NextMinor upgrade = new NextMinor(lab, kubegraft, "1.36", releases, inventory("k8s-node1"));
+    editByHand(lab);
     String before = Staging.whatRuns(lab);
 
     String advised =
@@ -161,18 +162,34 @@ class KubeadmChainIT {
     assertThat(kills.done())
         .filteredOn(event -> event.path("kind").asText().matches("release|programs|images"))
         .allMatch(event -> event.required("detail").asText().matches("no change needed|0 .*"))
-        .extracting(event -> event.path("kind").asText())
-        .contains("release", "programs", "images");
+        .extracting(event -> event.path("kind").asText() + " " + event.path("host").asText())
+        .containsOnly("release k8s-node1", "programs k8s-node4", "images k8s-node4");
     assertThat(Staging.hosts(kubegraft, all)).containsExactly("k8s-node2");
     upgrade.assertUpgraded("k8s-node1", "1.35");
     Upgrades.assertEtcdUpgraded(kubegraft, inventory("k8s-node1"), "the only voter is up");
     assertThat(lab.kubectl("-n", "kube-system", "get", "pods", "-ojsonpath={..spec..image}"))
         .contains("coredns:v1.14.");
     assertThat(lab.kubectl("get", "nodes", "-ojsonpath={..containerRuntimeVersion}"))
-        .as("containerd from a package stays")
-        .matches("\\S+/2\\.2\\S+ \\S+/2\\.2\\S+");
+        .as("containerd from a package stays; k8s-node4 has a copy")
+        .matches("\\S+/2\\.2\\S+ \\S+/2\\.3\\S+");
     assertThat(new KubeadmPlan(lab, "kubeadm").said()).contains("Cluster version: 1.36.");
+    assertThat(lab.kubectl("get", "node", "k8s-node1", "-ojsonpath={.status.capacity.pods}"))
+        .isEqualTo("77");
+    assertThat(lab.kubectl("get", "rolebindings,clusterrolebindings", "-A", "-oname"))
+        .doesNotContain("bootstrap-signer-clusterinfo", "node-autoapprove-bootstrap");
+    new HandEdits(lab).revert();
     theOnlyApiServerIsWaitedFor(lab, upgrade);
+  }
+
+  /// kubeadm would undo the first three edits, and a killed run must not let it. The last one turns
+  /// the worker's containerd into a copy that no package owns.
+  private static void editByHand(Lab lab) {
+    lab.kubectl(
+        "-n", "kube-public", "delete", "rolebinding", "kubeadm:bootstrap-signer-clusterinfo");
+    lab.kubectl("delete", "clusterrolebinding", "kubeadm:node-autoapprove-bootstrap");
+    lab.must("k8s-node1", "echo 'maxPods: 77' >>/var/lib/kubelet/config.yaml");
+    lab.must(
+        "k8s-node4", "sed -i -E '/bin.(containerd|ctr)/d' /var/lib/dpkg/info/containerd*.list");
   }
 
   /// As after a run that was killed when it had just stopped that server.

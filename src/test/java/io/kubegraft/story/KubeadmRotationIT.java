@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -17,9 +15,6 @@ import org.junit.jupiter.api.Test;
 class KubeadmRotationIT extends RotationStory {
 
   private static final String OFF = "k8s-node5";
-
-  /// The step kinds in which a run has been killed.
-  private static final Set<String> KILLED = new HashSet<>();
 
   @BeforeAll
   static void begin(Lab lab) {
@@ -37,14 +32,13 @@ class KubeadmRotationIT extends RotationStory {
     return List.of(Lab.CONTROL_PLANE);
   }
 
-  /// Each step kind is killed once, in the middle of the control plane's step.
+  /// Killed once, in the middle of the control plane's step: each CA and key resumes in its own
+  /// way.
   @Override
   void run(Lab lab, String... words) {
     List<String> all = List.of(words);
     String kind = all.contains("--finish") ? "drop" : all.contains("etcd-ca") ? "trust" : "use";
-    if (KILLED.add(kind)) {
-      new Kubegraft(lab, there).killedAt(kind, "restarting", words);
-    }
+    new Kubegraft(lab, there).killedAt(kind, "restarting", words);
     new Kubegraft(lab, here).run(words).mustBeOk();
   }
 
@@ -66,26 +60,6 @@ class KubeadmRotationIT extends RotationStory {
         .contains("has ended without " + OFF);
     kubegraft.run(certs("rotate", "ca", "--finish", "--yes")).mustBeOk();
     assertWorks(lab);
-  }
-
-  @Test
-  @Order(35)
-  void theOldCaOfTheFrontProxyEndsWithTheLastRound(Lab lab) {
-    sh(
-        lab,
-        "cd "
-            + PKI
-            + "; cat front-proxy-client.crt front-proxy-client.key >/root/proxy.pem; sed -n 3p front-proxy-ca.crt >/root/proxy.line");
-    String asAnybody =
-        "--cert /root/proxy.pem -H 'X-Remote-User: anybody' -H 'X-Remote-Group: system:masters'";
-    Kubegraft kubegraft = new Kubegraft(lab, here);
-
-    kubegraft.watched(certs("rotate", "front-proxy-ca", "--yes")).ended().mustBeOk();
-    assertThat(answerTo(lab, asAnybody)).isEqualTo("200");
-    run(lab, certs("rotate", "front-proxy-ca", "--finish", "--yes"));
-
-    assertThat(answerTo(lab, asAnybody)).isEqualTo("401");
-    sh(lab, "! kubectl get cm -A -oyaml | grep -F -f /root/proxy.line");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.kubegraft.story;
 
-import java.time.Duration;
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -19,15 +19,22 @@ class KubesprayCertificatesIT extends CertificateStory {
   }
 
   @Test
-  @Order(3)
-  void aWorkerThatWasOffForTooLongComesBackByApply(Lab lab) {
-    expire(lab, List.of(WORKER), KUBELET);
-    lab.off(WORKER);
-    lab.on(WORKER);
-    Lab.until("a silent node", Duration.ofMinutes(3), () -> !lab.ready(WORKER).equals("True"));
+  @Order(2)
+  void aSavedPlanAddsANameThatCurlAccepts(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, here);
+    String saved = here.resolve("name.plan").toString();
 
-    new Kubegraft(lab, here).apply(0, "-i", inventory());
+    kubegraft
+        .run(certs("renew", "--add-name=api.example.org", "--plan", "--out", saved))
+        .mustBeOk();
+    kubegraft.run("apply", saved).mustBeOk();
 
-    assertWorks(lab);
+    assertThat(
+            lab.must(
+                WORKER,
+                "curl -fsS --cacert /etc/kubernetes/pki/ca.crt --resolve api.example.org:6443:10.200.70.11 https://api.example.org:6443/livez"))
+        .isEqualTo("ok");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "cm", "kubeadm-config", "-oyaml"))
+        .contains("api.example.org");
   }
 }

@@ -35,12 +35,15 @@ class KubesprayRotationIT extends RotationStory {
     new Kubegraft(lab, here).watched(words).ended().mustBeOk();
   }
 
+  private void killAndResume(Lab lab, String kind, String... words) {
+    new Kubegraft(lab, there).killedAt(kind, "restarting", words);
+    run(lab, words);
+  }
+
   @Test
   @Order(10)
   void withALongerCaTheKubeconfigFromBeforeGoesOn(Lab lab) {
-    new Kubegraft(lab, there)
-        .killedAt("longer-ca", "restarting", certs("renew", "--extend-ca=20y", "--yes"));
-    run(lab, certs("renew", "--extend-ca=20y", "--yes"));
+    killAndResume(lab, "longer-ca", certs("renew", "--extend-ca=20y", "--yes"));
 
     sh(lab, "kubectl --kubeconfig /root/before.conf get nodes");
     String lasts = " | openssl x509 -checkend 600000000\n";
@@ -81,9 +84,9 @@ class KubesprayRotationIT extends RotationStory {
         """);
     String before = "$(cat /root/before.token)";
 
-    run(lab, certs("rotate", "service-account-key", "--yes"));
+    killAndResume(lab, "use", certs("rotate", "service-account-key", "--yes"));
     assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("200");
-    run(lab, certs("rotate", "service-account-key", "--finish", "--yes"));
+    killAndResume(lab, "drop", certs("rotate", "service-account-key", "--finish", "--yes"));
 
     assertThat(answerTo(lab, "-H \"Authorization: Bearer " + before + "\"")).isEqualTo("401");
     assertThat(
@@ -147,6 +150,25 @@ class KubesprayRotationIT extends RotationStory {
 
   private static String uids(Lab lab, String label) {
     return lab.kubectl("get", "pods", "-A", "-l", label, "-ojsonpath={.items[*].metadata.uid}");
+  }
+
+  @Test
+  @Order(35)
+  void theOldCaOfTheFrontProxyEndsWithTheLastRound(Lab lab) {
+    sh(
+        lab,
+        "cd "
+            + PKI
+            + "; cat front-proxy-client.crt front-proxy-client.key >/root/proxy.pem; sed -n 3p front-proxy-ca.crt >/root/proxy.line");
+    String asAnybody =
+        "--cert /root/proxy.pem -H 'X-Remote-User: anybody' -H 'X-Remote-Group: system:masters'";
+
+    run(lab, certs("rotate", "front-proxy-ca", "--yes"));
+    assertThat(answerTo(lab, asAnybody)).isEqualTo("200");
+    killAndResume(lab, "drop", certs("rotate", "front-proxy-ca", "--finish", "--yes"));
+
+    assertThat(answerTo(lab, asAnybody)).isEqualTo("401");
+    sh(lab, "! kubectl get cm -A -oyaml | grep -F -f /root/proxy.line");
   }
 
   @Test

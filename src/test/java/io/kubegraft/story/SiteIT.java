@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Story(
     minutes = 30,
     covers =
-        "Upgrade|plan/upgrade/|ServiceProgram|V2|Containerd|containerd-|HostDns|PodProxies|Registries|/site.sh|SiteChecks|^lab/.*site|^lab/.*conformance|e2e.sh")
+        "Upgrade|plan/upgrade/|ServiceProgram|V2|Containerd|containerd-|HostDns|PodProxies|Registries|/site.sh|SiteChecks|[Ss]tag|Replac|^lab/.*site|^lab/.*conformance|e2e.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";
