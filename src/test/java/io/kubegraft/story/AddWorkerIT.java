@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The seed of it all: one line more in the inventory, and k8s-node6 is in service. And out again.
 @Story(
-    minutes = 5,
+    minutes = 4,
     covers = "graft/node/|graft/join/|graft/host/|graft/image/Image|NodeSteps|/model.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AddWorkerIT {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster of kubeadm whose API has a virtual address: keepalived moves it between the control
 /// planes, and a haproxy on each leads to all API servers.
 @Story(
-    minutes = 26,
+    minutes = 11,
     covers =
         "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|Vrrp|/front|keepalived.sh|^lab/.*keepalived|VirtualAddress")
 class BehindKeepalivedIT {

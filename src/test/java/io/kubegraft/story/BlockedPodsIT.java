@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A webhook that fails closed, and that nobody can reach, keeps every new pod away. The wait says
 /// so while it waits, and goes on when the webhook is gone.
-@Story(minutes = 3, covers = "PodTrouble|NodeProof|Webhooks")
+@Story(minutes = 1, covers = "PodTrouble|NodeProof|Webhooks")
 class BlockedPodsIT {
   private static final String WEBHOOK =
       """

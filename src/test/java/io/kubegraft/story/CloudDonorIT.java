@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Workers as clusters in clouds have them: the kubelet takes the node's name from its host, and
 /// asks the cluster for the certificate that it serves with.
-@Story(minutes = 3, covers = "ServingCertificate|ServingRequest|KubeletEnv|KubeletStart")
+@Story(minutes = 1, covers = "ServingCertificate|ServingRequest|KubeletEnv|KubeletStart")
 class CloudDonorIT {
   @TempDir Path state;
 

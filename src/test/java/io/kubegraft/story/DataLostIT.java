@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The only member of etcd has lost its data, and a snapshot is there.
-@Story(minutes = 2, covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh")
+@Story(minutes = 1, covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh")
 class DataLostIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Story(minutes = 2, covers = "RuntimeStart|PresentFiles")
+@Story(minutes = 1, covers = "RuntimeStart|PresentFiles")
 class ExistingContainerdIT {
   @TempDir Path state;
   @TempDir Path folder;

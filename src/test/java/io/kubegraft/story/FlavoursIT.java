@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// runs): each is taken as it is, mended, or refused with words. `lab/flavours` has one folder for
 /// each.
 @Story(
-    minutes = 15,
+    minutes = 9,
     covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets|^lab/.*flavour")
 class FlavoursIT {
   private static final String BY_SUDO =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Growing etcd first and control planes after it, with everything going wrong on the way.
-@Story(minutes = 16, covers = "graft/etcd/|Guard|Watch|EtcdLane|CutOffRun.java")
+@Story(minutes = 7, covers = "graft/etcd/|Guard|Watch|EtcdLane|CutOffRun.java")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowFaultsIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");

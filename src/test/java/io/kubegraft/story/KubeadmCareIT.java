@@ -1,7 +1,7 @@
 package io.kubegraft.story;
 
 /// The story of care with etcd in pods.
-@Story(minutes = 40, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
+@Story(minutes = 15, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
 class KubeadmCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

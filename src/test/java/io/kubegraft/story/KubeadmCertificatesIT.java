@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /// The story of certificates with one control plane, etcd in its pod, and an inventory whose groups
 /// have names of their own.
-@Story(minutes = 12, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
+@Story(minutes = 8, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
 class KubeadmCertificatesIT extends CertificateStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// The story of rotations with one control plane and etcd in its pod, with runs that are killed;
 /// and with a CA that ends, and one whose key is elsewhere.
-@Story(minutes = 31, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+@Story(minutes = 18, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
 class KubeadmRotationIT extends RotationStory {
 
   private static final String OFF = "k8s-node5";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The story of care with etcd as a service.
-@Story(minutes = 35, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
+@Story(minutes = 12, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
 class KubesprayCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The story of certificates with three control planes, and etcd as a service.
-@Story(minutes = 22, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
+@Story(minutes = 12, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
 class KubesprayCertificatesIT extends CertificateStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The life of a cluster of Kubespray: each command once. It grows to three control planes, three
 /// etcd members and three workers, and is upgraded when it is small again. It starts on Kubernetes
 /// 1.34, because 1.35 hides how older kubelets restart.
-@Story(minutes = 25)
+@Story(minutes = 17)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayChainIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

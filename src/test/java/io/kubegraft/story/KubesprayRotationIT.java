@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /// The story of rotations with three control planes and etcd as a service, while clients are
 /// served.
-@Story(minutes = 32, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+@Story(minutes = 25, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
 class KubesprayRotationIT extends RotationStory {
 
   @BeforeAll

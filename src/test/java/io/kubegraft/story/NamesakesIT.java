@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// On a cluster of kubeadm, workloads with the names of its components run on a control plane, and
 /// logins have a proxy.
-@Story(minutes = 9, covers = "/processes.sh|/etcd-kind.sh|PodProxies")
+@Story(minutes = 6, covers = "/processes.sh|/etcd-kind.sh|PodProxies")
 class NamesakesIT {
   private static final String FIRST = "k8s-node1";
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A worker joins while one of three control planes is down: the first, which ConfigMap
 /// cluster-info names.
 @Story(
-    minutes = 13,
+    minutes = 4,
     covers = "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/|snapshots.sh|GrownSnapshot")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneDownIT {

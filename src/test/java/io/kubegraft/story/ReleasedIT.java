@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A script that was written against an earlier release finds the exit codes and the fields of JSON
 /// that it had. The files were written by that release, with the same commands on this cluster.
-@Story(minutes = 2, covers = "Json|ProofText|CheckText|RunContext|Results|ExitCode")
+@Story(minutes = 1, covers = "Json|ProofText|CheckText|RunContext|Results|ExitCode")
 class ReleasedIT {
   private static final Path FILES = Path.of("src/test/resources/released/6f2b0b83");
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that are staged, and what happens to them and to the cluster while they wait.
-@Story(minutes = 14, covers = "[Ss]tage|[Ss]taging")
+@Story(minutes = 4, covers = "[Ss]tage|[Ss]taging")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StageIT {
   private static final String ALL = "examples/4-add-etcd.ini";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Several at once: side by side, and none waits for another's trouble.
 @Story(
-    minutes = 12,
+    minutes = 6,
     covers = "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches|NodeWriter|LeavingWorkers")
 class TwoWorkersIT {
   @TempDir Path state;
