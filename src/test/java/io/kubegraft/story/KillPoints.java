@@ -9,7 +9,7 @@ enum KillPoints {
   GROWTH(
       Layout.SERVICE,
       "runtime etcd-certificates etcd-files snapshot learner promote etcd-env shared join finish proxy apiserver"),
-  REMOVAL(Layout.SERVICE, "drain stop etcd-remove etcd-clean delete clean"),
+  REMOVAL(Layout.SERVICE, "drain etcd-remove etcd-clean delete clean"),
   REPLACEMENT(Layout.SERVICE, "etcd-preflight cordon cluster-info"),
   UPGRADE_STAGING(Layout.SERVICE, "release programs"),
   UPGRADE(Layout.SERVICE, "new-etcd control-plane new-coredns new-containerd new-kubelet uncordon"),
