@@ -119,8 +119,15 @@ children() { grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | sed 's#/sta
 
 # end_pod NAME TENTHS: ends the program of that static pod, by force after so many tenths of a second. A kubelet that
 # runs and has the manifest starts it again.
+#
+# If this script is stopped meanwhile, it kills an API server at once. That server has closed its port, and would wait a
+# minute for its watches: longer than the next run waits for it.
 end_pod() (
   for pid in $(pod_processes "$1"); do
+    if [ "$1" = kube-apiserver ]; then
+      trap 'exit 1' HUP PIPE TERM
+      trap 'if is_program "$pid" kube-apiserver && in_static_pod "$pid" kube-apiserver; then kill -KILL "$pid" || :; fi 2>/dev/null' EXIT
+    fi
     kill -TERM "$pid" 2>/dev/null || :
     n=0
     while is_program "$pid" "$1"; do
