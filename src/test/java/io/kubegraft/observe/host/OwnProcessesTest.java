@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Script;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,6 +163,42 @@ class OwnProcessesTest {
 
     assertThat(host.has("/proc/7")).isTrue();
     assertThat(host.has("/proc/8")).isFalse();
+  }
+
+  /// The host stops a script with SIGTERM when kubegraft is killed, and nobody reads its output.
+  @ParameterizedTest
+  @ValueSource(strings = {"sh", "bash"})
+  void anApiServerThatLingersIsKilledAlsoWhenTheScriptIsStopped(String shell) throws Exception {
+    Process server =
+        new ProcessBuilder(
+                "sh", "-c", "trap 'echo stopping' TERM; echo up; while :; do sleep 0.1; done")
+            .start();
+    try (BufferedReader log = server.inputReader()) {
+      assertThat(log.readLine()).isEqualTo("up");
+      String stop =
+          """
+          pod_processes() { echo %s; }
+          is_program() { kill -0 "$1"; }
+          in_static_pod() { :; }
+          end_pod kube-apiserver 3000
+          """
+              .formatted(server.pid());
+      Process script =
+          new ProcessBuilder(
+                  shell, "-euc", Script.of("test", "observe/host/processes.sh").text() + stop)
+              .start();
+      script.getErrorStream().close();
+      assertThat(log.readLine()).isEqualTo("stopping");
+
+      Stream.concat(script.descendants(), Stream.of(script.toHandle()))
+          .toList()
+          .forEach(ProcessHandle::destroy);
+
+      assertThat(server.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(server.exitValue()).isEqualTo(128 + 9);
+    } finally {
+      server.destroyForcibly();
+    }
   }
 
   private void programs(String root, String says) {
