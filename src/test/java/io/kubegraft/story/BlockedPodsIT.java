@@ -37,9 +37,7 @@ class BlockedPodsIT {
   @Test
   void theWaitNamesTheWebhookThatKeepsPodsAwayAndGoesOnWithoutIt(Lab lab) {
     lab.blank("k8s-node6");
-    lab.must(
-        Lab.CONTROL_PLANE,
-        "kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f - <<'END'\n" + WEBHOOK + "END\n");
+    lab.create(WEBHOOK);
     Kubegraft kubegraft = new Kubegraft(lab, state);
 
     LocalProgram.Running running =

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -59,13 +58,8 @@ abstract class CareStory {
     return new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
   }
 
-  /// Six hosts share the processors: a request that takes 2 s has not failed.
   private static String[] command(Lab lab, String... words) {
-    return Stream.concat(
-            Stream.of(words),
-            Stream.of(
-                "--timeout-factor=3", "-i", inventory(lab, "k8s-node4", "k8s-node5", "k8s-node6")))
-        .toArray(String[]::new);
+    return Kubegraft.onSixHosts(inventory(lab, "k8s-node4", "k8s-node5", "k8s-node6"), words);
   }
 
   private static LocalProgram.Ended run(Lab lab, String... words) {

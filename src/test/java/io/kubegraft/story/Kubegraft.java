@@ -57,6 +57,17 @@ final class Kubegraft {
     return this;
   }
 
+  /// Joins two parts of a command line.
+  static String[] words(List<String> first, String... more) {
+    return Stream.concat(first.stream(), Stream.of(more)).toArray(String[]::new);
+  }
+
+  /// For a cluster on all six hosts. They share the processors, so a request that takes 2 s has not
+  /// failed.
+  static String[] onSixHosts(String inventory, String... words) {
+    return words(List.of(words), "--timeout-factor=3", "-i", inventory);
+  }
+
   LocalProgram.Running start(String... words) {
     before.clear();
     before.addAll(runs());

@@ -3,8 +3,8 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// The upgrade of a chain.
 ///
@@ -17,17 +17,16 @@ record NextMinor(Lab lab, Kubegraft kubegraft, String minor, Path releases, Stri
 
   /// The only worker's pods have nowhere to go while it is drained.
   String[] command(String... more) {
-    return Stream.concat(
-            Stream.of(
-                "upgrade",
-                "--to=" + minor,
-                "--programs=" + releases,
-                "--accept-pending",
-                "--yes",
-                "-i",
-                inventory),
-            Stream.of(more))
-        .toArray(String[]::new);
+    return Kubegraft.words(
+        List.of(
+            "upgrade",
+            "--to=" + minor,
+            "--programs=" + releases,
+            "--accept-pending",
+            "--yes",
+            "-i",
+            inventory),
+        more);
   }
 
   /// @param controlPlane where kubectl runs

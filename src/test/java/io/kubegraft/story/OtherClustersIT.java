@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,9 +104,10 @@ class OtherClustersIT {
     assertThat(status.oneLine()).contains("`kubegraft endpoint` sets one");
 
     String[] endpoint = {"endpoint", "k8s-api.local:6443", "--local-proxy", "-i", inventory};
-    LocalProgram.Ended led = kubegraft.run(with(endpoint, "--yes"));
+    LocalProgram.Ended led = kubegraft.run(Kubegraft.words(List.of(endpoint), "--yes"));
     assertThat(led.exit()).as("%s", led).isZero();
-    LocalProgram.Ended rest = kubegraft.run(with(endpoint, "--plan", "--detailed-exitcode"));
+    LocalProgram.Ended rest =
+        kubegraft.run(Kubegraft.words(List.of(endpoint), "--plan", "--detailed-exitcode"));
     assertThat(rest.exit()).as("%s", rest).isZero();
 
     kubegraft.run("remove", "k8s-node6", "--yes", "-i", inventory).mustBeOk();
@@ -210,10 +210,6 @@ class OtherClustersIT {
     kubegraft.run("plan", "--detailed-exitcode", "-i", inventory).mustBeOk();
   }
 
-  private static String[] with(String[] words, String... more) {
-    return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
-  }
-
   /// As DNS would, for every host.
   private static void nameLeadsTo(Lab lab, String address) {
     Lab.HOSTS.forEach(host ->
@@ -232,7 +228,7 @@ class OtherClustersIT {
   /// By its Service, of which the node's kube-proxy learns through the local proxy.
   private static void aPodReachesTheApi(Lab lab) {
     lab.bringImage(BUSYBOX, Lab.CONTROL_PLANE, "k8s-node6");
-    lab.must(Lab.CONTROL_PLANE, "kubectl apply -f - <<'END'\n" + POD + "END");
+    lab.create(POD);
     lab.kubectl("wait", "--for=condition=Ready", "pod/first", "--timeout=60s");
     Lab.until(
         "a pod on the first worker reaches the API",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -85,11 +84,8 @@ class RebootIT {
     assertThat(lab.kubectl("get", "nodes")).doesNotContain("SchedulingDisabled");
   }
 
-  /// Six hosts share the processors: a request that takes 2 s has not failed.
   private static String[] command(String... words) {
-    return Stream.concat(
-            Stream.of(words), Stream.of("--timeout-factor=3", "-i", "examples/4-add-etcd.ini"))
-        .toArray(String[]::new);
+    return Kubegraft.onSixHosts("examples/4-add-etcd.ini", words);
   }
 
   private static LocalProgram.Ended run(Lab lab, String... words) {

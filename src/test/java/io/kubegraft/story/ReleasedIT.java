@@ -43,9 +43,7 @@ class ReleasedIT {
   private static String json(Kubegraft kubegraft, int exit, String... words) {
     LocalProgram.Ended ended =
         kubegraft.run(
-            Stream.concat(
-                    Stream.of(words), Stream.of("-o", "json", "-i", "examples/2-add-worker.ini"))
-                .toArray(String[]::new));
+            Kubegraft.words(List.of(words), "-o", "json", "-i", "examples/2-add-worker.ini"));
     assertThat(ended.exit()).as("%s", ended).isEqualTo(exit);
     return ended.out();
   }

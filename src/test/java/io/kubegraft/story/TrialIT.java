@@ -103,7 +103,7 @@ class TrialIT {
 
     // The same node once more, as a run leaves it that was killed before its trial.
     lab.kubectl("taint", "node", "k8s-node6", "kubegraft.io/grafting:NoSchedule");
-    lab.must(Lab.CONTROL_PLANE, "kubectl apply -f - <<'END'\n" + WEBHOOK + "END\n");
+    lab.create(WEBHOOK);
     assertThat(ended(6, "apply", "--yes", "-i", GROWN))
         .contains(
             "failed calling webhook \"pods.closed.example\"",
