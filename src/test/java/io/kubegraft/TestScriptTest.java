@@ -75,6 +75,18 @@ class TestScriptTest {
     assertThat(sh(command)).contains(cause, "\nNext: " + next).endsWith("exit " + exit);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--etcd 9.9, the lab has no etcd 9.9",
+    "--etcd, which etcd?",
+    "--kubernetes 1.36 --made-by kubeadm --etcd 3.5, use --kubernetes 1.35"
+  })
+  void theLabRefusesAnEtcdThatItCannotRun(String options, String why) throws Exception {
+    assertThat(sh("cp -r \"$CHECKOUT/lab/programs\" lab; lab/lab up " + options))
+        .contains(why)
+        .endsWith("exit 1");
+  }
+
   /// Maven writes the jar before it has copied all libraries.
   @Test
   void theLauncherRepeatsABuildThatWasInterrupted() throws Exception {
