@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
       "  # Show which hosts ask for a reboot, and their order",
       "  kubegraft reboot --if-required -i inventory.ini --plan",
       "  # Patch the workers, three at a time",
-      "  kubegraft reboot kube_node --run 'apt-get -y upgrade' --at-once 3 -i hosts.ini"
+      "  kubegraft reboot kube_node --run 'apt -y upgrade' --at-once 3 -i hosts.ini"
     })
 final class RebootCommand implements Callable<Integer>, PlanningCommand {
   private static final Pattern REBOOTS =
