@@ -8,14 +8,14 @@ import java.util.Set;
 ///
 /// @param addresses and names, as it reports them
 /// @param workloads whether it runs those of users
-/// @param etcd whether a member of etcd runs there as a service of the host
+/// @param members those of its addresses at which a member of etcd runs as a service of the host
 /// @param unfinished whether it is still being added: it may lack the marks of its role
 public record LiveNode(
     String name,
     Collection<String> addresses,
     boolean controlPlane,
     boolean workloads,
-    boolean etcd,
+    Collection<String> members,
     boolean unfinished) {
   Role kind() {
     return controlPlane ? Role.CONTROL_PLANE : Role.WORKER;
@@ -26,7 +26,7 @@ public record LiveNode(
     if (workloads) {
       roles.add(Role.WORKER);
     }
-    if (etcd) {
+    if (!members.isEmpty()) {
       roles.add(Role.ETCD);
     }
     return roles;

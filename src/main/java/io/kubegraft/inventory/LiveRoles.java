@@ -1,6 +1,7 @@
 package io.kubegraft.inventory;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +152,7 @@ public final class LiveRoles {
   private static Set<Role> roles(
       Inventory inventory, String host, Optional<LiveNode> node, GroupRoles groups) {
     if (node.filter(it -> !it.unfinished()).isPresent()) {
-      return node.get().roles();
+      return confirmedRoles(inventory, host, node.get());
     }
     Set<Role> own = inventory.roles(host);
     if (own.contains(Role.CONTROL_PLANE) || own.contains(Role.WORKER)) {
@@ -162,7 +163,22 @@ public final class LiveRoles {
             ? Set.copyOf(said(inventory, host).stream().toList())
             : groups.of(host);
     // What was begun is finished, even if the groups no longer tell.
-    return wanted.isEmpty() ? node.map(LiveNode::roles).orElse(wanted) : wanted;
+    return wanted.isEmpty()
+        ? node.map(it -> confirmedRoles(inventory, host, it)).orElse(wanted)
+        : wanted;
+  }
+
+  /// A kubelet reports its node's addresses itself. A worker that claims a member's would get what
+  /// etcd hosts get, such as the key of a CA, so the inventory must confirm it.
+  private static Set<Role> confirmedRoles(Inventory inventory, String host, LiveNode node) {
+    Set<Role> roles = EnumSet.copyOf(node.roles());
+    if (roles.contains(Role.ETCD)
+        && !node.controlPlane()
+        && !inventory.roles(host).contains(Role.ETCD)
+        && !NodeTies.isAt(inventory, host, node.members())) {
+      roles.remove(Role.ETCD);
+    }
+    return roles;
   }
 
   private static Optional<String> variable(Inventory inventory, String host) {

@@ -71,6 +71,15 @@ public final class NodeTies {
     return inventory.with(Map.of(), names(inventory, ties.tied, LiveNode::name));
   }
 
+  /// Whether the inventory itself gives the host one of these names or addresses.
+  static boolean isAt(Inventory inventory, String host, Collection<String> addresses) {
+    List<String> wanted = addresses.stream().flatMap(it -> comparable(it).stream()).toList();
+    return Stream.concat(
+            Stream.of(host), new NodeTies(inventory, List.of()).addresses(host).stream())
+        .flatMap(it -> comparable(it).stream())
+        .anyMatch(wanted::contains);
+  }
+
   /// As variables of the hosts.
   static <T> Map<String, Map<String, Located>> names(
       Inventory inventory, Map<String, T> hosts, Function<T, String> name) {

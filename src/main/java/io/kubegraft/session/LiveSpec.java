@@ -63,7 +63,7 @@ record LiveSpec(Inventory inventory, LiveCluster cluster, Fleet fleet, int forks
                 node.addresses(),
                 node.controlPlane(),
                 !ControlPlaneTaints.carriesAny(node),
-                node.addresses().stream().anyMatch(members::contains),
+                node.addresses().stream().filter(members::contains).toList(),
                 Grafting.isUnfinished(node)))
         .toList();
   }

@@ -190,8 +190,8 @@ class LiveRolesTest {
 
   @Test
   void theGroupEtcdMakesNoControlPlaneAndAWorkerBringsNoMember() throws IOException {
-    nodes.set(0, new LiveNode("node-a", List.of(), true, false, true, false));
-    nodes.set(1, new LiveNode("node-b", List.of(), false, true, true, false));
+    nodes.set(0, new LiveNode("node-a", List.of(), true, false, List.of("10.0.0.1"), false));
+    nodes.set(1, new LiveNode("node-b", List.of(), false, true, List.of("10.0.0.2"), false));
 
     assertThat(roles("[masters]\nnode-a\nc\n[etcd]\nnode-a\ne\n[workers]\nnode-b\nw"))
         .containsEntry("e", Set.of(Role.ETCD))
@@ -201,10 +201,24 @@ class LiveRolesTest {
         .containsEntry("c", Set.of(Role.CONTROL_PLANE, Role.ETCD));
   }
 
+  @Test
+  void aWorkerThatReportsAMembersAddressIsAnEtcdHostOnlyIfTheInventoryAgrees() throws IOException {
+    nodes.set(
+        1,
+        new LiveNode(
+            "node-b", List.of("10.0.0.2", "10.0.0.9"), false, true, List.of("10.0.0.9"), false));
+    String ini = "[masters]\nnode-a\n[workers]\nnode-b";
+
+    assertThat(roles(ini + " ip=10.0.0.2")).containsEntry("node-b", Set.of(Role.WORKER));
+    for (String confirmed : List.of(" ansible_host=10.0.0.9", "\n[etcd]\nnode-b")) {
+      assertThat(roles(ini + confirmed)).containsEntry("node-b", Set.of(Role.WORKER, Role.ETCD));
+    }
+  }
+
   /// kubeadm labels it some time after it has registered.
   @Test
   void aControlPlaneThatIsHalfJoinedIsNoWorker() throws IOException {
-    nodes.add(new LiveNode("half", List.of(), false, true, false, true));
+    nodes.add(new LiveNode("half", List.of(), false, true, List.of(), true));
 
     assertThat(roles("[masters]\nnode-a\nhalf\nnext\n[workers]\nnode-b"))
         .containsEntry("half", Set.of(Role.CONTROL_PLANE))
@@ -339,11 +353,11 @@ class LiveRolesTest {
   }
 
   private static LiveNode plane(String name, String... addresses) {
-    return new LiveNode(name, List.of(addresses), true, false, false, false);
+    return new LiveNode(name, List.of(addresses), true, false, List.of(), false);
   }
 
   private static LiveNode worker(String name, String... addresses) {
-    return new LiveNode(name, List.of(addresses), false, true, false, false);
+    return new LiveNode(name, List.of(addresses), false, true, List.of(), false);
   }
 
   private Inventory inventory(String ini) throws IOException {
