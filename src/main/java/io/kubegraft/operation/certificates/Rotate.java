@@ -82,7 +82,7 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
         .flatMap(file -> CertificateProbe.chain(file.encoded()).stream())
         .filter(ca -> CertificateProbe.digest(ca).equals(dropped))
         .findFirst()
-        .map(ca -> api.tlsSecrets().with(text -> dependsOn(CertificateProbe.chain(text), ca)))
+        .map(ca -> api.tlsSecrets().with(chain -> dependsOn(chain, ca)))
         .orElse(List.of());
   }
 
