@@ -34,6 +34,8 @@ public record HostCertificates(
   /// New certificates begin twice as long ago.
   public static final long MOST_SKEW = 300;
 
+  private static final String KUBE_VIP = "kube-vip";
+
   public HostCertificates {
     all = List.copyOf(all);
     damaged = List.copyOf(damaged);
@@ -125,11 +127,16 @@ public record HostCertificates(
                 .noneMatch(ca -> ca.ends() > certificate.ends()));
   }
 
+  /// The static pod that reads it only when it starts.
+  public Optional<String> reader(HostCertificate certificate) {
+    return certificate.path().equals(mounts.get(KUBE_VIP))
+        ? Optional.of(KUBE_VIP)
+        : certificate.use().reader();
+  }
+
   /// As after `kubeadm certs renew` without a restart.
   public boolean isNewerThanItsReader(HostCertificate certificate, long now) {
-    return certificate
-        .use()
-        .reader()
+    return reader(certificate)
         .map(started::get)
         .filter(start -> start < issued(certificate, now))
         .isPresent();

@@ -41,9 +41,16 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
   }
 
   private boolean isDue(Row row) {
-    return found.of(row.host()).isNeeded(row.certificate())
-        && row.certificate()
-            .isDueWithin(within.orElse(CertificateText.SOON * HostCertificate.DAY), found.now());
+    return isStale(row)
+        || (found.of(row.host()).isNeeded(row.certificate())
+            && row.certificate()
+                .isDueWithin(
+                    within.orElse(CertificateText.SOON * HostCertificate.DAY), found.now()));
+  }
+
+  /// Its reader still has the previous certificate, which may expire at any moment.
+  private boolean isStale(Row row) {
+    return found.of(row.host()).isNewerThanItsReader(row.certificate(), found.now());
   }
 
   /// Whether one has expired, or it is not known. Unknown is not healthy.
@@ -149,7 +156,7 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
       if (has.isNewerThanItsReader(it, found.now())) {
         all.add(
             "%s started before %s was renewed, and still has the old one"
-                .formatted(it.use().reader().orElseThrow(), it.path()));
+                .formatted(has.reader(it).orElseThrow(), it.path()));
       }
       if (it.replaces().isPresent()) {
         all.add("the renewal of " + it.path() + " is not finished");
@@ -247,6 +254,23 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
       }
     }
     series.forEach((name, value) -> out.append(name + " " + value + "\n"));
+    String restart =
+        gauge(
+            out,
+            "certificate_restart_required",
+            "Whether the program still has a certificate that was replaced.");
+    Map<String, Integer> programs = new LinkedHashMap<>();
+    rows()
+        .forEach(row ->
+            found
+                .of(row.host())
+                .reader(row.certificate())
+                .ifPresent(program ->
+                    programs.merge(
+                        "%s{host=%s,program=\"%s\"}".formatted(restart, label(row.host()), program),
+                        isStale(row) ? 1 : 0,
+                        Math::max)));
+    programs.forEach((name, value) -> out.append(name + " " + value + "\n"));
     String read =
         gauge(out, "certificates_read", "Whether all certificates of the host could be read.");
     found

@@ -15,9 +15,12 @@ import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.view.text.Look;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CertificateListTest {
   private final Surveys found = Surveys.of(List.of("cp"), List.of("w1"));
@@ -45,6 +48,24 @@ class CertificateListTest {
         .contains("cp     apiserver     2027-01-18   3 days   /pki/apiserver")
         .contains("127.0.0.1:6443 shows a certificate that ends 2027-01-18")
         .contains("Next: kubegraft certs renew --expiring 60d");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kube-scheduler", "kube-vip"})
+  void aCertificateThatItsReaderHasNotLoadedIsDue(String reader) {
+    found.on("cp").mounts = Map.of("kube-vip", "/pki/admin");
+    found.on("cp").started = Map.of(reader, NOW - 200 * DAY);
+    String series =
+        "kubegraft_certificate_restart_required{host=\"cp\",program=\"%s\"}".formatted(reader);
+    assertThat(list().isExpiring()).isFalse();
+    assertThat(list().prometheus()).contains(series + " 0\n");
+
+    found.on("cp").started = Map.of(reader, NOW - 400 * DAY);
+
+    assertThat(list().isExpiring()).isTrue();
+    assertThat(list().text(Look.plain()))
+        .contains(reader + " started before", "certs renew --expiring 60d");
+    assertThat(list().prometheus()).contains(series + " 1\n");
   }
 
   @Test
