@@ -6,12 +6,17 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One certificate as a host has it. Times are seconds since 1970.
 ///
 /// @param path of its file, which may be a kubeconfig; empty if it is only in memory
 /// @param keyPath of its key's file, which may be the same
 /// @param encoded the PEM text of it and its chain, in base64 as a kubeconfig has it
+/// @param name the CN of its subject: to Kubernetes, the user
+/// @param groups each O of its subject
 /// @param publicKey a digest of it
 /// @param issuer `publicKey` of the CA on this host that has signed it
 /// @param hasKey whether its private key is where it belongs
@@ -23,6 +28,7 @@ public record HostCertificate(
     String keyPath,
     String encoded,
     String name,
+    Set<String> groups,
     List<String> altNames,
     String serial,
     long begins,
@@ -41,8 +47,16 @@ public record HostCertificate(
   public record Shown(String address, String serial, long ends) {}
 
   public HostCertificate {
+    groups = Set.copyOf(groups);
     altNames = List.copyOf(altNames);
     shown = List.copyOf(shown);
+  }
+
+  /// The parts that Kubernetes reads, such as `O=system:nodes, CN=system:node:w`.
+  public String subject() {
+    return Stream.concat(
+            groups.stream().sorted().map(group -> "O=" + group), Stream.of("CN=" + name))
+        .collect(Collectors.joining(", "));
   }
 
   /// When it stops working: a server may still have an older one than its file.

@@ -142,10 +142,7 @@ final class CaTurn {
 
   CertificateFiles certificates() {
     return new CertificateFiles(
-        hosts,
-        host,
-        action.batch(),
-        Optional.of(new CertificateFiles.Succession(kept, dropped, action.worker())));
+        hosts, host, action.batch(), Optional.of(new CertificateFiles.Succession(kept, dropped)));
   }
 
   /// A server names the CAs that it trusts in each handshake.

@@ -9,7 +9,6 @@ import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
-import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -25,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,11 +33,10 @@ record CertificateFiles(
     Function<String, Host> hosts, Host host, Batch batch, Optional<Succession> succession) {
 
   /// In a rotation: one CA signs in the place of another.
-  record Succession(
-      X509Certificate kept, X509Certificate dropped, Optional<TrustAction.Worker> worker) {}
+  record Succession(X509Certificate kept, X509Certificate dropped) {}
 
   /// In memory, and root's alone.
-  private static final String FOLDER = "/run/kubegraft-certificates";
+  static final String FOLDER = "/run/kubegraft-certificates";
 
   /// systemd itself gives a service 90 seconds to stop.
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -100,11 +97,15 @@ record CertificateFiles(
       return new Made(folder, item.answer().get(), issuer(item, old, found).path());
     }
     List<X509Certificate> chain = CertificateProbe.chain(old.encoded());
-    worker().ifPresent(worker -> demandOwn(worker, item, old, chain.getFirst()));
-    Reissue reissue = newKey(folder, item, old, chain.getFirst());
     Optional<HostCertificate> ca = item.signer().map(_ -> issuer(item, old, found));
     Instant now = Instant.now();
     try {
+      Reissue reissue =
+          new Reissue(
+              old,
+              batch.worker(),
+              SuccessorKey.on(host, old, folder, ""),
+              succession.map(Succession::dropped).stream().toList());
       List<X509Certificate> next = new ArrayList<>();
       next.add(
           reissue.signed(
@@ -119,47 +120,6 @@ record CertificateFiles(
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw failure(item, String.valueOf(e.getMessage()));
     }
-  }
-
-  private void demandOwn(
-      TrustAction.Worker worker, Item item, HostCertificate old, X509Certificate last) {
-    Optional<String> objection = worker.objection(old);
-    if (objection.isPresent()) {
-      throw failure(item, objection.get());
-    }
-    if (item.use() != CertificateUse.KUBELET_SERVING
-        && !Certificates.groups(last).equals(Set.of("system:nodes"))) {
-      throw failure(item, "it has other groups than a node");
-    }
-  }
-
-  private Reissue newKey(String folder, Item item, HostCertificate old, X509Certificate last) {
-    List<String> said =
-        host.must(
-                Script.of("make a key", "graft/certificates/new-key.sh")
-                    .with("folder", folder)
-                    .with("old", old.encoded())
-                    .with("key", old.keyPath())
-                    .arguments(
-                        Reissue.keyOptions(last.getPublicKey())
-                            .orElseThrow(() -> failure(item, "its key is neither RSA nor ECDSA"))),
-                LIMIT)
-            .lines()
-            .toList();
-    if (said.size() != 2) {
-      throw failure(item, "openssl has made no key");
-    }
-    return new Reissue(
-        last,
-        said.getFirst(),
-        said.getLast(),
-        succession.map(Succession::dropped).stream().toList(),
-        // Its subject may be anybody's, so it must not log in.
-        worker().isPresent() && item.use() == CertificateUse.KUBELET_SERVING);
-  }
-
-  private Optional<TrustAction.Worker> worker() {
-    return succession.flatMap(Succession::worker);
   }
 
   private HostCertificate issuer(Item item, HostCertificate old, HostCertificates found) {

@@ -7,23 +7,16 @@ import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.view.run.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.ExtensionsGenerator;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.pkcs.PKCS10CertificationRequestBuilder;
 
 /// Writes the request for a certificate's successor. Its key waits on the host, beside the old one;
 /// done again, it asks for the same key.
@@ -34,39 +27,39 @@ record SigningAsked(Host host, CertificateAction.Ask action) implements Work {
   @Override
   public String act(Progress progress) {
     TrustFiles files = new TrustFiles(host);
+    HostCertificates found = read();
     HostCertificate old =
-        read()
+        found
             .of(action.use())
             .filter(it -> it.path().equals(action.path()))
             .findFirst()
             .orElseThrow(() ->
                 files.failure(Code.CERTIFICATE_RENEWAL, action.path() + " is no longer there"));
-    X509Certificate last = CertificateProbe.chain(old.encoded()).getFirst();
+    // Apart from the directory of a batch, which another step on this host may delete.
+    String directory = CertificateFiles.FOLDER + "-" + Path.of(action.file()).getFileName();
     try {
-      PublicKey key = files.keyBeside(old.keyPath(), NEXT, last.getPublicKey());
-      X509CertificateHolder said = new X509CertificateHolder(last.getEncoded());
-      ExtensionsGenerator extensions = new ExtensionsGenerator();
-      for (ASN1ObjectIdentifier id :
-          List.of(
-              Extension.subjectAlternativeName, Extension.keyUsage, Extension.extendedKeyUsage)) {
-        Optional.ofNullable(said.getExtension(id)).ifPresent(extensions::addExtension);
-      }
-      var request =
-          new PKCS10CertificationRequestBuilder(
-              said.getSubject(), SubjectPublicKeyInfo.getInstance(key.getEncoded()));
-      if (!extensions.isEmpty()) {
-        request.addAttribute(
-            PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate());
-      }
+      X509Certificate ca =
+          found
+              .issuerOf(old)
+              .flatMap(it -> TrustFiles.ca(it.encoded(), action.ca()))
+              .filter(_ -> old.subject().equals(action.subject()))
+              .orElseThrow(() ->
+                  new GeneralSecurityException(action.path() + " has changed since the plan"));
+      String next = old.keyPath() + NEXT;
+      files.keyBeside(
+          old.keyPath(), NEXT, CertificateProbe.chain(old.encoded()).getFirst().getPublicKey());
       byte[] signed =
-          request.build(new Elsewhere(key, Elsewhere.on(host, old.keyPath() + NEXT))).getEncoded();
+          new Reissue(old, action.worker(), SuccessorKey.on(host, old, directory, next), List.of())
+              .request(ca, Elsewhere.on(host, next));
       Path file = Path.of(action.file()).toAbsolutePath();
       Files.createDirectories(file.resolveSibling(".").normalize());
       Files.writeString(file, Certificates.pem("CERTIFICATE REQUEST", signed));
       return action.file();
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw files.failure(
           Code.CERTIFICATE_RENEWAL, action.file() + " was not written: " + e.getMessage());
+    } finally {
+      host.run("rm -rf " + Shell.word(directory), Duration.ofMinutes(2));
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /// Reads what a CA elsewhere has answered to requests, and holds it against what the hosts have.
 public final class Answers {
@@ -88,8 +89,13 @@ public final class Answers {
       return Optional.of("it lacks these names: " + Reported.line(String.join(", ", lacking)));
     }
     List<String> uses = answer.getExtendedKeyUsage();
-    if (uses != null
-        && !uses.containsAll(Objects.requireNonNullElse(before.getExtendedKeyUsage(), List.of()))) {
+    List<String> needed =
+        switch (old.use()) {
+          case KUBELET_SERVING -> List.of(KeyPurposeId.id_kp_serverAuth.getId());
+          case KUBELET_CLIENT, ETCD_CLIENT -> List.of(KeyPurposeId.id_kp_clientAuth.getId());
+          default -> Objects.requireNonNullElse(before.getExtendedKeyUsage(), List.of());
+        };
+    if (uses != null && !uses.containsAll(needed)) {
       return Optional.of("it lacks an extended key usage of the request");
     }
     long begins = answer.getNotBefore().toInstant().getEpochSecond();

@@ -248,6 +248,7 @@ public final class CertificateProbe {
         Reported.line(keyPath),
         encoded,
         name(one),
+        Certificates.groups(one).stream().map(Reported::line).collect(Collectors.toSet()),
         Certificates.names(one).stream().map(Reported::line).toList(),
         serial(one),
         one.getNotBefore().toInstant().getEpochSecond(),
@@ -279,12 +280,13 @@ public final class CertificateProbe {
     }
   }
 
-  /// Its common name.
+  /// Its common name. Of several, Go takes the last, and so Kubernetes does.
   public static String name(X509Certificate one) {
-    return Stream.of(
-            X500Name.getInstance(one.getSubjectX500Principal().getEncoded()).getRDNs(BCStyle.CN))
-        .findFirst()
-        .map(part -> Reported.line(part.getFirst().getValue().toString()))
+    return Stream.of(X500Name.getInstance(one.getSubjectX500Principal().getEncoded()).getRDNs())
+        .flatMap(part -> Stream.of(part.getTypesAndValues()))
+        .filter(part -> part.getType().equals(BCStyle.CN))
+        .reduce((_, last) -> last)
+        .map(part -> Reported.line(part.getValue().toString()))
         .orElse("");
   }
 

@@ -44,6 +44,7 @@ final class DueCertificates {
 
   private final CertificateSurvey found;
   private final RenewalRequest wanted;
+  private final Workers workers;
   private final long now;
   private final List<String> core;
   private final Set<Refusal> refusals = new LinkedHashSet<>();
@@ -56,17 +57,23 @@ final class DueCertificates {
 
   private final Map<String, List<CertificateAction.Ask>> requests = new LinkedHashMap<>();
 
-  DueCertificates(CertificateSurvey found, RenewalRequest wanted) {
+  DueCertificates(CertificateSurvey found, Workers workers, RenewalRequest wanted) {
+    this.workers = workers;
     this.found = found;
     this.wanted = wanted;
     this.now = found.now();
-    this.core = found.hosts().keySet().stream().filter(host -> found.of(host).isCore()).toList();
+    this.core = found.hosts().keySet().stream().filter(this::isCore).toList();
     found
         .unread()
         .forEach((host, why) ->
             leaveOut(
                 host, why.code(), "its certificates can't be read: " + why.what(), why.next()));
     clocks();
+  }
+
+  /// A control plane or an etcd host, by both the inventory and its own files.
+  boolean isCore(String host) {
+    return workers.on(host).isEmpty() && found.of(host).isCore();
   }
 
   /// A clock that is ahead makes good certificates look expired, and would give new ones dates that
@@ -211,6 +218,10 @@ final class DueCertificates {
     if (ca.isEmpty()) {
       return Optional.of(new Item(it.use(), it.path(), Optional.empty(), wanted.daysOf(it, now)));
     }
+    Optional<String> foreign = workers.on(host).flatMap(worker -> worker.objection(it));
+    if (foreign.isPresent()) {
+      return cannot(host, it, foreign.get(), Workers.advice(host, found.of(host), it));
+    }
     if (!ca.get().isValid(now) && !extended.contains(ca.get().publicKey())) {
       expiredCa(
           host,
@@ -224,7 +235,7 @@ final class DueCertificates {
     Optional<Signer> signer = signer(host, ca.get());
     if (signer.isEmpty()) {
       return wanted.requests().isPresent()
-          ? elsewhere(host, it, wanted.requests().get())
+          ? elsewhere(host, it, ca.get().publicKey(), wanted.requests().get())
           : cannot(
               host,
               it,
@@ -250,7 +261,15 @@ final class DueCertificates {
   }
 
   /// A request, or what has come of it.
-  private Optional<Item> elsewhere(String host, HostCertificate it, RenewalRequest.Requests asked) {
+  private Optional<Item> elsewhere(
+      String host, HostCertificate it, String ca, RenewalRequest.Requests asked) {
+    if (!workers.isTrustedCa(ca)) {
+      return cannot(
+          host,
+          it,
+          "no control plane and no etcd host has its CA",
+          Next.words("have it renewed where it was issued"));
+    }
     HostCertificates has = found.of(host);
     String name = Answer.name(host, has, it);
     String file = asked.folder() + "/" + name;
@@ -275,7 +294,9 @@ final class DueCertificates {
     if (has.original(it).equals(it)) {
       requests
           .computeIfAbsent(host, _ -> new ArrayList<>())
-          .add(new CertificateAction.Ask(it.use(), it.path(), file + ".csr"));
+          .add(
+              new CertificateAction.Ask(
+                  it.use(), it.path(), file + ".csr", it.subject(), ca, workers.on(host)));
     }
     return Optional.empty();
   }
@@ -360,7 +381,7 @@ final class DueCertificates {
                         .formatted(pod, host, path)));
           }
         });
-    return new Batch(items, CertificateRestarts.of(found.of(host), items));
+    return new Batch(items, CertificateRestarts.of(found.of(host), items), workers.on(host));
   }
 
   boolean isLoopbackDue(String host) {

@@ -53,6 +53,7 @@ public final class Renewal {
   private final Found found;
   private final ClusterState state;
   private final CertificateSurvey survey;
+  private final Workers workers;
   private final DueCertificates due;
   private final StepList steps = new StepList();
   private final RenewalSteps renewing;
@@ -66,8 +67,9 @@ public final class Renewal {
     this.found = found;
     this.state = found.state();
     this.survey = found.certificates();
-    this.due = new DueCertificates(survey, wanted);
-    this.renewing = new RenewalSteps(survey, due, steps, List.of(state.api().coordinator()));
+    this.workers = Workers.of(spec, survey);
+    this.due = new DueCertificates(survey, workers, wanted);
+    this.renewing = new RenewalSteps(due, steps, List.of(state.api().coordinator()));
     this.extension = new Extension(survey, wanted, due, steps, false);
   }
 
@@ -80,7 +82,7 @@ public final class Renewal {
       ClusterSpec spec, ClusterState state, CertificateSurvey survey, List<String> hosts) {
     Renewal renewal = new Renewal(spec, new Found(state, survey, Set.of()), RenewalRequest.EXPIRED);
     for (String host : hosts) {
-      if (survey.of(host).isCore()) {
+      if (renewal.due.isCore(host)) {
         renewal.due.leaveOut(
             host,
             Code.CERTIFICATES_EXPIRED,
@@ -120,11 +122,11 @@ public final class Renewal {
                     longer.eviction()))
             .orElse(List.of());
     last = spread;
-    hosts.stream().filter(host -> survey.of(host).isCore()).forEach(this::core);
+    hosts.stream().filter(due::isCore).forEach(this::core);
     hosts.stream().filter(due::isLoopbackDue).forEach(this::loopback);
     names.forEach(this::name);
     configuration(names);
-    hosts.stream().filter(host -> !survey.of(host).isCore()).forEach(host -> worker(host, spread));
+    hosts.stream().filter(host -> !due.isCore(host)).forEach(host -> worker(host, spread));
     strangers();
     CertificateRestarts.alone(steps.all(), state).ifPresent(due::note);
     if (steps.all().isEmpty() && !due.asks()) {
@@ -169,7 +171,7 @@ public final class Renewal {
   /// With a new certificate its kubelet would register, whatever has happened since.
   private boolean mayReturn(String host) {
     HostCertificates has = survey.of(host);
-    if (has.node().filter(node -> state.node(node).isEmpty()).isPresent()) {
+    if (workers.isDeleted(host, state)) {
       due.leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
@@ -14,8 +13,7 @@ import java.util.stream.Collectors;
 /// The steps for a host that works: each is proven, or taken back.
 ///
 /// @param through control planes, of which any one tells of leases
-record RenewalSteps(
-    CertificateSurvey survey, DueCertificates due, StepList steps, List<String> through) {
+record RenewalSteps(DueCertificates due, StepList steps, List<String> through) {
   /// The servers' own come first: if they are taken back, no controller was restarted.
   ///
   /// @return what the next control plane or member waits for
@@ -43,7 +41,7 @@ record RenewalSteps(
         .in(phase)
         .add(
             host,
-            new CertificateAction.Renew(batch, through, survey.of(host).isCore()),
+            new CertificateAction.Renew(batch, through, due.isCore(host)),
             batch.disruption(host),
             due.why(host, batch) + (batch.restarts().isEmpty() ? "" : "; read only at a start"),
             after);

@@ -38,10 +38,10 @@ public final class Revival {
   private final boolean etcdIsDown;
   private final Extension extension;
 
-  private Revival(CertificateSurvey found, RenewalRequest wanted) {
+  private Revival(ClusterSpec spec, CertificateSurvey found, RenewalRequest wanted) {
     this.found = found;
     this.now = found.now();
-    this.due = new DueCertificates(found, wanted);
+    this.due = new DueCertificates(found, Workers.withoutApi(spec, found), wanted);
     this.extension = new Extension(found, wanted, due, steps, true);
     this.controlPlanes = found.controlPlanes();
     this.etcdIsDown =
@@ -57,7 +57,7 @@ public final class Revival {
   }
 
   public static Plan plan(ClusterSpec spec, CertificateSurvey found, RenewalRequest wanted) {
-    return new Revival(found, wanted).plan(spec, wanted);
+    return new Revival(spec, found, wanted).plan(spec, wanted);
   }
 
   private Plan plan(ClusterSpec spec, RenewalRequest wanted) {
@@ -68,13 +68,13 @@ public final class Revival {
     for (String host : controlPlanes) {
       before = controllers(host, before);
     }
-    RenewalSteps renewing = new RenewalSteps(found, due, steps, controlPlanes);
+    RenewalSteps renewing = new RenewalSteps(due, steps, controlPlanes);
     List<Step> back = before;
     for (String host : found.hosts().keySet()) {
       HostCertificates has = found.of(host);
-      if (!has.isDown(now) && has.isCore() && has.serves()) {
+      if (!has.isDown(now) && due.isCore(host) && has.serves()) {
         before = renewing.core(host, due.on(host), before);
-      } else if (!has.isDown(now) && !has.isCore()) {
+      } else if (!has.isDown(now) && !due.isCore(host)) {
         renewing.worker(host, due.on(host), back);
       }
     }
@@ -94,7 +94,7 @@ public final class Revival {
   private Map<String, Step> install(Phase phase, boolean core, Collection<Step> after) {
     Map<String, Step> installs = new LinkedHashMap<>();
     items.forEach((host, all) -> {
-      if (found.of(host).isCore() == core) {
+      if (due.isCore(host) == core) {
         Batch batch =
             servers(host, all.stream().filter(item -> item.use().reader().isEmpty()).toList());
         List<Step> rescue = extension.rescue(phase, host, after);
@@ -128,11 +128,12 @@ public final class Revival {
             && isInvalid(host, CertificateUse.APISERVER_KUBELET_CLIENT))) {
       restarts.add("kube-apiserver");
     }
-    restarts.addAll(due.batch(host, own).restarts());
+    Batch batch = due.batch(host, own);
+    restarts.addAll(batch.restarts());
     if (found.of(host).isControlPlane() && !own.isEmpty() && (etcdIsDown || !restarts.isEmpty())) {
       restarts.addLast(Batch.KUBELET);
     }
-    return new Batch(own, List.copyOf(restarts));
+    return batch.withRestarts(List.copyOf(restarts));
   }
 
   private List<Step> prove(Map<String, Step> installs, Collection<Step> after) {
@@ -147,8 +148,7 @@ public final class Revival {
             new CertificateAction.Prove(
                 install.action() instanceof CertificateAction.Install(Batch batch)
                     ? batch
-                    : new Batch(
-                        List.of(),
+                    : Batch.restarting(
                         found.of(install.host()).node().map(_ -> Batch.KUBELET).stream().toList()),
                 controlPlanes),
             "by handshakes, requests and leases",
@@ -164,11 +164,12 @@ public final class Revival {
     if (own.isEmpty()) {
       return after;
     }
-    List<String> restarts = new ArrayList<>(due.batch(host, own).restarts());
+    Batch batch = due.batch(host, own);
+    List<String> restarts = new ArrayList<>(batch.restarts());
     if (hasExpired(host, use -> use.reader().isPresent())) {
       restarts.add(Batch.KUBELET);
     }
-    Step install = install(Phase.CONTROLLERS, host, new Batch(own, restarts), after);
+    Step install = install(Phase.CONTROLLERS, host, batch.withRestarts(restarts), after);
     return Stream.concat(after.stream(), Stream.of(prove(Phase.CONTROLLERS, install, List.of())))
         .toList();
   }

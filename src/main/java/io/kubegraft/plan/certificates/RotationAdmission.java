@@ -30,7 +30,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
 
   /// By the inventory.
   boolean isCore(String host) {
-    return spec.host(host).filter(it -> it.is(Role.CONTROL_PLANE) || it.is(Role.ETCD)).isPresent();
+    return spec.host(host).filter(Workers::isTrusted).isPresent();
   }
 
   Optional<Refusal> refusal() {

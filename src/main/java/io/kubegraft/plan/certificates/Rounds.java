@@ -3,7 +3,6 @@ package io.kubegraft.plan.certificates;
 import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.HostCertificates;
 import io.kubegraft.cluster.Rotated;
@@ -11,9 +10,7 @@ import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.cluster.SharedKey;
 import io.kubegraft.inventory.ClusterSpec;
-import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.role.HostIdentities;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -98,7 +95,7 @@ public final class Rounds {
   private final Rotation rotation;
   private final Rotating rotating;
   private final List<Pair> holders;
-  private final List<String> apiNames;
+  private final Workers workers;
   private final StepList steps = new StepList();
   private final List<Note> notes = new ArrayList<>();
 
@@ -132,13 +129,7 @@ public final class Rounds {
         survey.unread().keySet().stream()
             .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
             .toList();
-    this.apiNames =
-        core().stream()
-            .flatMap(host -> survey.of(host).of(CertificateUse.APISERVER))
-            .flatMap(it -> it.altNames().stream())
-            .distinct()
-            .sorted()
-            .toList();
+    this.workers = Workers.of(spec, survey);
     this.holders = rotating.holders();
     this.awaited = unread.stream().filter(host -> !wanted.without().contains(host)).toList();
     this.absent = unread.stream().filter(wanted.without()::contains).toList();
@@ -173,6 +164,19 @@ public final class Rounds {
   }
 
   private Plan plan() {
+    List<String> deleted =
+        survey.hosts().keySet().stream()
+            .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
+            .filter(host -> workers.isDeleted(host, found.state()))
+            .toList();
+    if (!deleted.isEmpty()) {
+      return Plan.refused(
+          new Refusal(
+              Code.ROTATION,
+              "the Nodes of these workers were deleted, and the rotation would register them again: "
+                  + Many.names(deleted),
+              Next.edit("the inventory", "take them out").thenApply()));
+    }
     List<String> obstacles = Stream.concat(rotating.obstacles().stream(), ofWorkers()).toList();
     if (!obstacles.isEmpty()) {
       return Plan.refused(
@@ -234,10 +238,7 @@ public final class Rounds {
         .filter(host -> !admission.isCore(host) && takesPart(host))
         .flatMap(host ->
             change.toReplace(survey.of(host)).stream()
-                .filter(it ->
-                    it.use() == CertificateUse.KUBELET_CLIENT
-                        || it.use() == CertificateUse.KUBELET_SERVING)
-                .flatMap(it -> worker(spec.host(host).orElseThrow()).objection(it).stream())
+                .flatMap(it -> workers.on(host).flatMap(worker -> worker.objection(it)).stream())
                 .map(why -> "%s: %s. Replace it, or go on by --without %1$s".formatted(host, why)));
   }
 
@@ -310,9 +311,9 @@ public final class Rounds {
       gate(stage);
     }
     ofCore.forEach((host, task) -> last = List.of(turn(host, stage, task)));
-    List<Step> workers = new ArrayList<>();
-    ofWorkers.forEach((host, task) -> workers.add(turn(host, stage, task)));
-    last = workers.isEmpty() ? last : workers;
+    List<Step> turns = new ArrayList<>();
+    ofWorkers.forEach((host, task) -> turns.add(turn(host, stage, task)));
+    last = turns.isEmpty() ? last : turns;
     moved.addAll(ofCore.keySet());
     moved.addAll(ofWorkers.keySet());
     rotating
@@ -322,14 +323,14 @@ public final class Rounds {
                 ? any
                     || !stage.isBefore(rotation.reached())
                     || (!found.pods().evictable().isEmpty() && rotation.canTurn())
-                : stage == Stage.USE && after == Stage.TRUST && isLate(workers))
+                : stage == Stage.USE && after == Stage.TRUST && isLate(turns))
         .ifPresent(_ -> pods(stage));
   }
 
   /// Their pods were not there to be restarted.
-  private boolean isLate(List<Step> workers) {
+  private boolean isLate(List<Step> turns) {
     return !isAhead(Stage.USE)
-        && workers.stream().anyMatch(step -> !hasMark(step.host(), Stage.TRUST));
+        && turns.stream().anyMatch(step -> !hasMark(step.host(), Stage.TRUST));
   }
 
   /// Those that have the key first: they sign for the others. Of these the holder of a lease last.
@@ -372,7 +373,7 @@ public final class Rounds {
                 task.headline() + task.readers().inWords(),
                 source(),
                 holders.stream().filter(it -> it.host().equals(host)).findFirst(),
-                core ? Optional.empty() : Optional.of(worker(spec.host(host).orElseThrow())),
+                workers.on(host),
                 task.files(),
                 task.items(),
                 task.readers(),
@@ -380,13 +381,6 @@ public final class Rounds {
             task.readers().disruption(host),
             "round " + stage.round() + " of 3",
             last);
-  }
-
-  /// The API's certificate may name it, too: it was a control plane, or has a load balancer.
-  private TrustAction.Worker worker(HostSpec host) {
-    List<String> own = HostIdentities.inCertificates(host);
-    return new TrustAction.Worker(
-        host.nodeName(), apiNames.stream().filter(name -> !own.contains(name)).toList());
   }
 
   /// @param part of the round: servers, workers, the rest

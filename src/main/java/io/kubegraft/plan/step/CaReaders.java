@@ -43,7 +43,7 @@ public record CaReaders(List<String> programs, boolean etcd, boolean apiServer) 
   }
 
   public CertificateAction.Batch batch() {
-    return new CertificateAction.Batch(List.of(), programs);
+    return CertificateAction.Batch.restarting(programs);
   }
 
   /// With the servers.
@@ -59,7 +59,7 @@ public record CaReaders(List<String> programs, boolean etcd, boolean apiServer) 
   }
 
   public Disruption disruption(String host) {
-    return new CertificateAction.Batch(List.of(), all()).disruption(host);
+    return CertificateAction.Batch.restarting(all()).disruption(host);
   }
 
   /// The end of a step's line.

@@ -50,12 +50,22 @@ public sealed interface CertificateAction extends Action {
   /// What is renewed together on one host.
   ///
   /// @param restarts static pods, and `kubelet`
-  record Batch(List<Item> items, List<String> restarts) {
+  /// @param worker empty for a control plane or an etcd host
+  record Batch(List<Item> items, List<String> restarts, Optional<Worker> worker) {
     public static final String KUBELET = "kubelet";
 
     public Batch {
       items = List.copyOf(items);
       restarts = List.copyOf(restarts);
+    }
+
+    /// Without certificates.
+    public static Batch restarting(List<String> restarts) {
+      return new Batch(List.of(), restarts, Optional.empty());
+    }
+
+    public Batch withRestarts(List<String> others) {
+      return new Batch(items, others, worker);
     }
 
     public boolean has(CertificateUse use) {
@@ -258,7 +268,18 @@ public sealed interface CertificateAction extends Action {
   }
 
   /// Makes a key that waits on the host, and writes the request for it where kubegraft runs.
-  record Ask(CertificateUse use, String path, String file) implements CertificateAction {
+  ///
+  /// @param subject that the request has, for the operator to check
+  /// @param ca a digest of the public key of the CA that has signed the old certificate
+  /// @param worker empty for a control plane or an etcd host
+  record Ask(
+      CertificateUse use,
+      String path,
+      String file,
+      String subject,
+      String ca,
+      Optional<Worker> worker)
+      implements CertificateAction {
     @Override
     public Handling handling() {
       return new Handling("request", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
@@ -266,7 +287,7 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     public String inWords() {
-      return "make a key for " + path + ", and write the request " + file;
+      return "make a key for %s, and write the request %s (%s)".formatted(path, file, subject);
     }
   }
 }

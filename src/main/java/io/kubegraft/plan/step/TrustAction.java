@@ -10,8 +10,6 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -45,28 +43,6 @@ public sealed interface TrustAction extends Action {
   ///
   /// @param path of its certificate or public half; empty if it has none
   record Pair(String host, String path, String key) {}
-
-  /// @param node its name in the cluster
-  /// @param apiNames by which the API is reached: no certificate of a worker may have one
-  record Worker(String node, List<String> apiNames) {
-    /// The key of a CA that is replaced may be in anybody's hands, so its signature says little of
-    /// a worker's certificates: they must be that node's own, or serve under no name of the API.
-    ///
-    /// @return why the next CA must not sign one like it
-    public Optional<String> objection(HostCertificate old) {
-      if (old.use() != CertificateUse.KUBELET_SERVING
-          && !old.name().equals("system:node:" + node)) {
-        return Optional.of(old.path() + " is not a certificate of the node " + node);
-      }
-      return old.altNames().stream()
-          .filter(name -> !name.equals(node) && !name.matches("localhost|127.0.0.1|(0:){7}1"))
-          .filter(name -> name.contains("*") || apiNames.contains(name))
-          .findFirst()
-          .map(name ->
-              "%s has the name %s, which the API may have, and which the inventory does not give this host"
-                  .formatted(old.path(), name));
-    }
-  }
 
   /// Notes in the cluster that a rotation begins, or turns round.
   record Begin(Rotated what, boolean back) implements TrustAction {
@@ -175,7 +151,7 @@ public sealed interface TrustAction extends Action {
     }
 
     public Batch batch() {
-      return new Batch(items, readers.programs());
+      return new Batch(items, readers.programs(), worker);
     }
 
     @Override

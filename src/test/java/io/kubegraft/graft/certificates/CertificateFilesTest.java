@@ -13,6 +13,7 @@ import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Signer;
+import io.kubegraft.plan.step.Worker;
 import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -96,12 +97,17 @@ class CertificateFilesTest {
   }
 
   private CertificateFiles files(CertificateUse use, String path) {
+    return files(use, path, Optional.empty());
+  }
+
+  private CertificateFiles files(CertificateUse use, String path, Optional<Worker> identity) {
     return new CertificateFiles(
         _ -> plane,
         worker,
         new Batch(
             List.of(new Item(use, path, Optional.of(new Signer("plane", PKI + "ca.key")), 365)),
-            List.of()));
+            List.of(),
+            identity));
   }
 
   private static void install(CertificateFiles files) {
@@ -284,7 +290,8 @@ class CertificateFilesTest {
             .toList();
     Work work =
         CertificateRenewal.within(
-            Duration.ZERO, new CertificateFiles(_ -> plane, worker, new Batch(both, List.of())));
+            Duration.ZERO,
+            new CertificateFiles(_ -> plane, worker, new Batch(both, List.of(), Optional.empty())));
 
     assertThatThrownBy(() -> work.act((_, _, _) -> {}))
         .hasMessageContaining("the key of another certificate");
@@ -372,18 +379,44 @@ class CertificateFilesTest {
     Function<String, Optional<String>> signedBy =
         key ->
             new Reissue(
-                    CertificateProbe.chain(sh("base64 -w0 serving.crt")).getFirst(),
-                    request,
-                    sh(
-                        "printf %s | openssl dgst -sha256 -sign %s | base64 -w0"
-                            .formatted(request, key)),
-                    List.of(),
-                    false)
+                    found(KUBELET_SERVING),
+                    Optional.empty(),
+                    new SuccessorKey(
+                        request,
+                        sh(
+                            "printf %s | openssl dgst -sha256 -sign %s | base64 -w0"
+                                .formatted(request, key))),
+                    List.of())
                 .objection(CertificateProbe.chain(sh("base64 -w0 ca.crt")).getFirst());
 
     assertThat(signedBy.apply("serving.key")).isEmpty();
     assertThat(signedBy.apply("client.key"))
         .contains("the host does not have the old certificate's key");
+  }
+
+  @Test
+  void aWorkerGetsItsOwnCertificateRenewedAndNotAnAdministratorsThatItHasFound() {
+    CertificateFiles files =
+        files(KUBELET_CLIENT, CURRENT, Optional.of(new Worker("w", List.of("w"), List.of())));
+    install(files);
+    sh(
+        "openssl verify -purpose sslclient -CAfile ca.crt %1$s; openssl x509 -checkend 31000000 -in %1$s"
+            .formatted(CURRENT));
+    assertThat(identity(CURRENT).replace(" ", ""))
+        .contains(
+            "subject=O=system:nodes,CN=system:node:w",
+            "DNS:w.example.org",
+            "IPAddress:FD00:0:0:0:0:0:0:1");
+    files.forgetOld(files.read());
+    worker.file(PKI + "signing.key", plane.text(PKI + "ca.key"));
+    sh(
+        "openssl req -new -key client.key -subj /O=system:masters/CN=kubernetes-admin | openssl x509 -req -CA ca.crt -CAkey signing.key -days 0 | cat - client.key | tee found.pem >"
+            + CURRENT);
+
+    assertThatThrownBy(() -> install(files))
+        .hasMessageContaining("its subject is O=system:masters, CN=kubernetes-admin");
+
+    sh("cmp found.pem " + CURRENT);
   }
 
   @Test

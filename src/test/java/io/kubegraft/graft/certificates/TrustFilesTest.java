@@ -22,6 +22,7 @@ import io.kubegraft.plan.step.CertificateAction.Longer;
 import io.kubegraft.plan.step.CertificateAction.Signer;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TrustAction.Pair;
+import io.kubegraft.plan.step.Worker;
 import io.kubegraft.remote.RemoteException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +51,8 @@ class TrustFilesTest {
   private static final String CURRENT = "/var/lib/kubelet/pki/kubelet-client-current.pem";
   private static final String SERVING = "/var/lib/kubelet/pki/kubelet.crt";
   private static final Pair CA = new Pair("host", PKI + "ca.crt", PKI + "ca.key");
+  private static final Optional<Worker> WORKER =
+      Optional.of(new Worker("w", List.of("w"), List.of("10.96.0.1", "kubernetes.default")));
   private static final Work.Progress QUIET = (_, _, _) -> {};
 
   private static final String TOOLS =
@@ -117,8 +121,7 @@ class TrustFilesTest {
                 "",
                 CA,
                 Optional.of(CA),
-                Optional.of(
-                    new TrustAction.Worker("w", List.of("10.96.0.1", "kubernetes.default"))),
+                WORKER,
                 List.of(),
                 items,
                 new CaReaders(List.of(), false, false),
@@ -199,13 +202,31 @@ class TrustFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/O=system:masters/O=system:nodes/CN=system:node:w, other groups than a node",
+    "/O=system:masters/O=system:nodes/CN=system:node:w, not a certificate of the node w",
+    "/O=system:nodes/CN=system:node:w/CN=system:kube-scheduler, CN=system:kube-scheduler",
     "/O=system:nodes/CN=system:node:other, not a certificate of the node w"
   })
   void whatWasForgedWithTheOldKeyIsNotSignedByTheNewOne(String forged, String why) {
     sh("leaf " + forged);
 
     assertThatThrownBy(() -> turn(Stage.USE)).hasMessageContaining(why);
+  }
+
+  /// With its trailing byte, the JDK ignores this extension, and Go reads `CA:TRUE`.
+  @Test
+  void noForgedExtensionOfAWorkerIsCopied() {
+    sh(
+        """
+        printf '%%s\\n' 2.5.29.19=DER:30030101FF00 extendedKeyUsage=clientAuth,serverAuth >forged
+        openssl req -new -key leaf.key -subj /O=system:nodes/CN=system:node:w |
+          openssl x509 -req -CA ca.crt -CAkey ca.key -extfile forged 2>/dev/null | cat - leaf.key >%s
+        """
+            .formatted(CURRENT));
+
+    turn(Stage.USE);
+
+    assertThat(sh("openssl x509 -noout -purpose -text -in " + CURRENT))
+        .contains("CA:FALSE", "SSL client : Yes", "SSL server : No");
   }
 
   private void serving(String subject) {
@@ -215,12 +236,12 @@ class TrustFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"IP:10.96.0.1", "DNS:*.default.svc"})
+  @ValueSource(strings = {"IP:10.96.0.1", "DNS:*.default.svc", "DNS:api.calico.svc"})
   void noWorkerGetsANameOfTheApi(String name) {
     serving("/CN=w -addext extendedKeyUsage=serverAuth -addext subjectAltName=" + name);
 
     assertThatThrownBy(() -> turn(Stage.USE, CertificateUse.KUBELET_SERVING, SERVING))
-        .hasMessageContaining("which the API may have");
+        .hasMessageContaining("which the API, etcd or a Service may have");
   }
 
   @ParameterizedTest
@@ -302,6 +323,7 @@ class TrustFilesTest {
             PKI + "node-a-key.pem",
             "",
             "",
+            Set.of(),
             List.of(),
             "",
             0,
@@ -373,17 +395,31 @@ class TrustFilesTest {
     sh("cmp ca.crt old.crt");
   }
 
-  /// @param signing options of `openssl x509`
+  /// As planned for the certificate that the host has now.
+  private Work asking(CertificateUse use) {
+    HostCertificate old = CertificateProbe.read(host).of(use).findFirst().orElseThrow();
+    return new SigningAsked(
+        host,
+        new CertificateAction.Ask(
+            use,
+            old.path(),
+            folder.resolve("out/host." + use.id() + ".csr").toString(),
+            old.subject(),
+            old.issuer().orElseThrow(),
+            WORKER));
+  }
+
   private Answer answered(String signing) {
-    Path request = folder.resolve("out/host.kubelet-client.csr");
-    Work asking =
-        new SigningAsked(
-            host,
-            new CertificateAction.Ask(CertificateUse.KUBELET_CLIENT, CURRENT, request.toString()));
+    return answered(CertificateUse.KUBELET_CLIENT, signing);
+  }
+
+  /// @param signing options of `openssl x509`
+  private Answer answered(CertificateUse use, String signing) {
+    Work asking = asking(use);
     asking.act(QUIET);
     sh(
-        "cd ../../../..; pki=host/etc/kubernetes/pki; openssl x509 -req -in out/*.csr -out out/host.kubelet-client.crt "
-            + signing);
+        "cd ../../../..; pki=host/etc/kubernetes/pki; openssl x509 -req -in out/*.csr -out out/host.%s.crt %s"
+            .formatted(use.id(), signing));
     asking.act(QUIET);
     asking.verify(QUIET);
     CertificateSurvey survey =
@@ -392,7 +428,44 @@ class TrustFilesTest {
             new TreeMap<>(Map.of("host", CertificateProbe.read(host))),
             new TreeMap<>());
     return Objects.requireNonNull(
-        Answers.in(folder.resolve("out"), survey).get("host.kubelet-client"));
+        Answers.in(folder.resolve("out"), survey).get("host." + use.id()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | leaf /O=kubeadm:cluster-admins/CN=kube-apiserver-kubelet-client | not a certificate of the node w
+          true  | leaf /O=kubeadm:cluster-admins/CN=kube-apiserver-kubelet-client | has changed since the plan
+          true  | ca ca; leaf /O=system:nodes/CN=system:node:w                    | has changed since the plan
+          false | cat leaf.crt other.key >$current                                | does not have the key
+          """)
+  void noRequestIsWrittenForACertificateThatIsNotTheWorkersOwn(
+      boolean afterThePlan, String change, String why) {
+    Work planned = asking(CertificateUse.KUBELET_CLIENT);
+    sh("current=" + CURRENT + "; " + change);
+    Work asking = afterThePlan ? planned : asking(CertificateUse.KUBELET_CLIENT);
+
+    assertThatThrownBy(() -> asking.act(QUIET)).hasMessageContaining(why);
+
+    assertThat(folder.resolve("out")).doesNotExist();
+    assertThat(sh("ls /run/")).doesNotContain("kubegraft-certificates");
+  }
+
+  @Test
+  void aRequestForAServingCertificateAsksForNoLogin() {
+    serving(
+        "/O=system:masters/CN=w -addext subjectAltName=DNS:w -addext extendedKeyUsage=serverAuth,clientAuth");
+
+    Answer answer =
+        answered(
+            CertificateUse.KUBELET_SERVING,
+            "-CA $pki/ca.crt -CAkey $pki/ca.key -copy_extensions copy -days 90");
+
+    assertThat(answer.objection()).isEmpty();
+    assertThat(sh("echo %s | base64 -d | openssl x509 -noout -purpose".formatted(answer.encoded())))
+        .contains("SSL server : Yes", "SSL client : No");
   }
 
   @Test
@@ -412,7 +485,8 @@ class TrustFilesTest {
                         Optional.empty(),
                         0,
                         Optional.of(answer.encoded()))),
-                List.of()));
+                List.of(),
+                WORKER));
 
     files.install(QUIET);
     files.forgetOld(files.read());

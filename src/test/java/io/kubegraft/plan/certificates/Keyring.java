@@ -228,6 +228,7 @@ public final class Keyring {
         path + ".key",
         "",
         name,
+        Set.of("system:nodes"),
         use == CertificateUse.APISERVER ? List.of("10.200.70.14", "kubernetes") : List.of(),
         "1f",
         0,

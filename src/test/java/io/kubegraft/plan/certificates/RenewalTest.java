@@ -194,6 +194,14 @@ class RenewalTest {
   }
 
   @Test
+  void aTimerRestartsKubeVipIfItStartedBeforeAdminConfWasRenewed() {
+    found.on(TWO).mounts = Map.of("kube-vip", "/pki/admin");
+    found.on(TWO).started = Map.of("kube-vip", NOW - 400 * DAY);
+
+    assertThat(batch(within(60), "renew/" + TWO).restarts()).containsExactly("kube-vip");
+  }
+
+  @Test
   void anOlderKubeadmsRenewalWithoutARestartIsSeenToo() {
     found.on(TWO).of(SCHEDULER).ends = NOW + 360 * DAY;
     found.on(TWO).started = Map.of("kube-scheduler", NOW - 6 * DAY);
@@ -266,7 +274,9 @@ class RenewalTest {
         unfit("no openssl", host -> host.openssl = false),
         unfit("is full", host -> host.freeKb = 4),
         unfit("no CA on this host", host -> host.of(KUBELET_CLIENT).issuer = Optional.empty()),
-        unfit("no node of this cluster", host -> host.of(KUBELET_CLIENT).name = "system:node:gone"),
+        unfit(
+            "not a certificate of the node",
+            host -> host.of(KUBELET_CLIENT).name = "system:node:k8s-node5"),
         unfit("too old to come back", host -> host.kubelet = "v1.10.1"),
         unfit(
             "has the key of its CA",

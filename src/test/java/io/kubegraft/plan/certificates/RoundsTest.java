@@ -41,12 +41,12 @@ class RoundsTest {
   private static final String WORKER = "k8s-node4";
   private static final Eviction EVICTION = new Eviction(false, false, 300);
 
-  private final ClusterSpec spec = Specs.example("4-add-etcd.ini");
+  private ClusterSpec spec = Specs.example("4-add-etcd.ini");
   private ClusterState state = cluster("v1.35.4").state();
   private Keyring keyring = of(Rotated.CA, "key");
 
   private static Clusters cluster(String version) {
-    Clusters cluster = new Clusters();
+    Clusters cluster = new Clusters().node("k8s-node6", 16, Map.of(), List.of());
     cluster.version = version;
     return cluster;
   }
@@ -242,10 +242,25 @@ class RoundsTest {
 
   @Test
   void aWorkerThatSaysItHasTheKeyGetsNone() {
+    keyring = of(Rotated.FRONT_PROXY_CA, "key");
     keyring.on(WORKER).plane = true;
 
-    assertThat(plan().steps())
-        .noneMatch(step -> step.host().equals(WORKER) && step.action() instanceof TrustAction.Keys);
+    assertThat(plan().steps()).isNotEmpty().noneMatch(step -> step.host().equals(WORKER));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CA", "SERVICE_ACCOUNT_KEY"})
+  void aWorkerWhoseNodeWasDeletedIsNotRegisteredAgain(Rotated what) {
+    keyring = of(what, "key");
+    Clusters cluster = cluster("v1.35.4");
+    cluster.nodes.remove(WORKER);
+    state = cluster.state();
+
+    assertThat(refusal(plan())).contains("were deleted", WORKER, "take them out");
+
+    spec = spec.only(host -> !host.name().equals(WORKER));
+    keyring.hosts.remove(WORKER);
+    assertThat(run().steps()).isNotEmpty();
   }
 
   @Test
@@ -396,7 +411,7 @@ class RoundsTest {
   void aWorkerKeepsItsOwnAddressAlthoughTheApiHasItToo() {
     assertThat(
             turnsOn(WORKER, plan())
-                .flatMap(turn -> turn.worker().orElseThrow().apiNames().stream()))
+                .flatMap(turn -> turn.worker().orElseThrow().reservedNames().stream()))
         .containsOnly("kubernetes");
   }
 

@@ -52,6 +52,8 @@ public final class Surveys {
     public String path;
     public Optional<String> keyPath = Optional.empty();
     public String name = "it";
+    public Set<String> groups = Set.of();
+    public List<String> altNames = List.of();
     public String serial = "1f";
     public long begins = NOW - 265 * DAY;
     public long ends = NOW + 100 * DAY;
@@ -75,7 +77,8 @@ public final class Surveys {
           keyPath.orElse(path + ".key"),
           "",
           name,
-          List.of("kubernetes"),
+          groups,
+          altNames,
           serial,
           begins,
           ends,
@@ -120,12 +123,14 @@ public final class Surveys {
         case KUBELET_CLIENT -> {
           one.path = "/pki/kubelet-client-current.pem";
           one.name = "system:node:" + name;
+          one.groups = Set.of("system:nodes");
         }
         case KUBELET_SERVING -> {
           one.name = name + "@1";
           one.ends = NOW + 89 * DAY;
           one.issuer = Optional.empty();
         }
+        case APISERVER -> one.altNames = List.of("kubernetes");
         case APISERVER_LOOPBACK -> one.path = "";
         default -> {}
       }
