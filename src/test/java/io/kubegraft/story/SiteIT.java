@@ -45,7 +45,7 @@ class SiteIT {
   @Test
   @Order(1)
   void newControlPlanesAndAWorkerAreAsGoodAsTheFirstNodes(Lab lab) {
-    conformance();
+    conformance(lab);
 
     String said = new Kubegraft(lab, state).apply(0, "-i", GROWN).oneLine();
 
@@ -56,7 +56,7 @@ class SiteIT {
     // What only the site's people know the use of is named.
     assertThat(said).contains("mount.scratch", "net.core.somaxconn");
     lab.spreadImages();
-    conformance();
+    conformance(lab);
   }
 
   @Test
@@ -186,10 +186,15 @@ class SiteIT {
         .doesNotContain("): CONNECT ");
   }
 
-  private static void conformance() {
+  private static void conformance(Lab lab) {
     LocalProgram.start(List.of("lab/conformance"), Map.of())
         .await(Duration.ofMinutes(40))
         .mustBeOk();
+    // The tests don't wait for their namespaces to be deleted, and their bare pods block a drain.
+    Lab.until(
+        "the tests' namespaces are gone",
+        Duration.ofMinutes(3),
+        () -> lab.kubectl("get", "namespaces", "-le2e-run", "-oname").isEmpty());
   }
 
   private static SiteNextMinor nextMinor(Lab lab) {
