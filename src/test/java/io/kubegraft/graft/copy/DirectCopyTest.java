@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,7 @@ class DirectCopyTest {
   private final Host donor = new ShellHost("k8s-node4");
   private final Host newcomer = new ShellHost("k8s-node6");
   @TempDir private Path folder;
+  private String address = "127.0.0.1";
 
   @BeforeEach
   void anArchive() throws IOException {
@@ -94,19 +97,24 @@ class DirectCopyTest {
 
   @Test
   void whoeverElseConnectsFirstSendsNothingAndTheRightOneComesNext() throws Exception {
+    // The receiver releases its port after each stranger. On 127.0.0.1, a test in another JVM
+    // could take the port in that gap.
+    address = "127.0.66.1";
     AtomicInteger strangers = new AtomicInteger();
     Host busy =
         reporting(port -> {
           for (String said : List.of("", "GET / HTTP/1.0\r\n\r\n")) {
-            try (Socket stranger = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            List<String> used = listeners(port);
+            try (Socket stranger = new Socket(InetAddress.ofLiteral(address), port)) {
               stranger.getOutputStream().write(said.getBytes(StandardCharsets.US_ASCII));
             }
             strangers.incrementAndGet();
-            awaitPort(port);
+            awaitNextListener(port, used);
           }
+          List<String> used = listeners(port);
           openssl(port);
           strangers.incrementAndGet();
-          awaitPort(port);
+          awaitNextListener(port, used);
         });
 
     copy(donor, busy);
@@ -126,7 +134,7 @@ class DirectCopyTest {
 
     assertThat(ports).hasSize(2);
     for (int port : ports) {
-      await().atMost(OTHERS).until(() -> !listens(port));
+      await().atMost(OTHERS).until(() -> listeners(port).isEmpty());
     }
     await()
         .atMost(OTHERS)
@@ -196,7 +204,7 @@ class DirectCopyTest {
         limit,
         "tar -C " + folder + " -cf - source",
         to,
-        "127.0.0.1",
+        address,
         receiving,
         Duration.ofSeconds(20),
         _ -> {},
@@ -274,7 +282,9 @@ class DirectCopyTest {
     new ProcessBuilder(
             "sh",
             "-c",
-            "(echo intruder; sleep 0.5) | timeout 2 openssl s_client -quiet -connect 127.0.0.1:"
+            "(echo intruder; sleep 0.5) | timeout 2 openssl s_client -quiet -connect "
+                + address
+                + ":"
                 + port
                 + " -cert "
                 + pem
@@ -286,14 +296,22 @@ class DirectCopyTest {
         .waitFor();
   }
 
-  private static void awaitPort(int port) {
-    await().until(() -> listens(port));
+  /// A server that has accepted its one connection listens until it exits, and then resets whoever
+  /// has connected since.
+  private void awaitNextListener(int port, List<String> used) {
+    await().until(() -> !used.containsAll(listeners(port)));
   }
 
-  private static boolean listens(int port) throws IOException {
-    String hex = ":%04X ".formatted(port);
+  /// The inodes of the sockets that listen on this port of the receiver's address.
+  private List<String> listeners(int port) throws IOException {
+    ByteBuffer bytes = ByteBuffer.wrap(InetAddress.ofLiteral(address).getAddress());
+    String local = "%08X:%04X".formatted(bytes.order(ByteOrder.nativeOrder()).getInt(), port);
     try (Stream<String> lines = Files.lines(Path.of("/proc/net/tcp"))) {
-      return lines.anyMatch(line -> line.contains(hex) && line.contains(" 00000000:0000 0A "));
+      return lines
+          .map(line -> line.strip().split(" +"))
+          .filter(columns -> columns[1].equals(local) && columns[3].equals("0A"))
+          .map(columns -> columns[9])
+          .toList();
     }
   }
 
