@@ -109,6 +109,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
             CommandLineText.isOf(option, ClusterOptions.class)
                 || CommandLineText.isOf(option, InventoryOptions.class)
                 || CommandLineText.isOf(option, StageOption.class)
+                || CommandLineText.isOf(option, DowntimeOption.class)
                 || (CommandLineText.isOf(option, SourceOptions.class)
                     && !CommandLineText.isVariables(option)))
         .findFirst()

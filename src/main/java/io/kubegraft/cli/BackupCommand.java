@@ -6,6 +6,7 @@ import io.kubegraft.backup.BackupReader;
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.backup.BackUp;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.ExitCode;
@@ -102,10 +103,14 @@ final class BackupCommand implements Callable<Integer>, PlanningCommand {
     Inventory inventory = sources.read();
     // A plan needs no password, and the run of a saved plan asks when it begins.
     if (doing.planOnly()) {
-      return new Request(inventory, ssh, new BackUp(into, keep, () -> keys.toWrite(recipients)));
+      return new Request(
+          inventory,
+          ssh,
+          WorkloadPolicy.DEFAULT,
+          new BackUp(into, keep, () -> keys.toWrite(recipients)));
     }
     BackupKey key = keys.toWrite(recipients);
-    return new Request(inventory, ssh, new BackUp(into, keep, () -> key));
+    return new Request(inventory, ssh, WorkloadPolicy.DEFAULT, new BackUp(into, keep, () -> key));
   }
 
   @Override

@@ -121,7 +121,7 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     RenewalRequest wanted = wanted();
-    return new Request(sources.read(), ssh, new Renew(wanted));
+    return new Request(sources.read(), ssh, pods.policy(), new Renew(wanted));
   }
 
   private RenewalRequest wanted() {

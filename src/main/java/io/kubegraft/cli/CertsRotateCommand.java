@@ -87,7 +87,7 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
   public Request request() {
     RotationRequest wanted =
         new RotationRequest(what, back, finish, Set.copyOf(without), pods.eviction());
-    return new Request(sources.read(), ssh, new Rotate(wanted));
+    return new Request(sources.read(), ssh, pods.policy(), new Rotate(wanted));
   }
 
   @Override

@@ -47,6 +47,8 @@ final class ClusterOptions {
           "Don't wait for this DaemonSet's pod on new nodes. May be given more than once.")
   private List<String> acceptedDaemonSets = List.of();
 
+  @Mixin private DowntimeOption downtime = new DowntimeOption();
+
   Operator operator() {
     // Advice to run it again must not let a spare machine join.
     return inventory.operator(ssh).changingBy(stage.isWanted() ? "apply --stage" : "apply");
@@ -62,6 +64,7 @@ final class ClusterOptions {
     return new PlanningCommand.Request(
         read,
         ssh,
+        downtime.policy(),
         stage.of(
             new Grow(
                 new Scope(

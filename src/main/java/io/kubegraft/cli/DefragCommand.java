@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
       "  kubegraft defrag -i inventory.ini"
     })
 final class DefragCommand implements Callable<Integer>, PlanningCommand {
+  @Mixin private DowntimeOption downtime = new DowntimeOption();
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -52,7 +53,7 @@ final class DefragCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Request request() {
-    return new Request(sources.read(), ssh, new Defragment());
+    return new Request(sources.read(), ssh, downtime.policy(), new Defragment());
   }
 
   @Override

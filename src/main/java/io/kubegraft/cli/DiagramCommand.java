@@ -71,7 +71,7 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
 
   private Integer beforeAndAfter(PlanningCommand.Request request) {
     try (Session session = request.open(() -> {})) {
-      return beforeAndAfter(session, Planned.of(request.operation(), session));
+      return beforeAndAfter(session, request.plan(session));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.plan.step.Eviction;
+import io.kubegraft.plan.step.WorkloadPolicy;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// How nodes are emptied, in the words of `kubectl drain`.
@@ -23,8 +25,21 @@ final class DrainOptions {
       paramLabel = "SECONDS",
       defaultValue = "300",
       converter = SshOptions.WholeNumber.class,
-      description = "How long a node may take to drain (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long a node may take to drain, and a workload to be ready again (default: ${DEFAULT-VALUE}).")
   private int seconds;
+
+  @Option(
+      names = "--surge",
+      description =
+          "Start a second pod of a single-replica Deployment before evicting the first, so it has no downtime.")
+  private boolean surge;
+
+  @Mixin private DowntimeOption downtime = new DowntimeOption();
+
+  WorkloadPolicy policy() {
+    return downtime.policy(surge, eviction().seconds());
+  }
 
   Eviction eviction() {
     return new Eviction(force, deleteEmptyDir, TurnOptions.positive("--drain-timeout", seconds));

@@ -65,6 +65,7 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
               + " to all API servers, and HOST means each host itself, by its /etc/hosts.")
   private boolean local;
 
+  @Mixin private DowntimeOption downtime = new DowntimeOption();
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private OutputOptions output = new OutputOptions();
@@ -80,7 +81,7 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     SetEndpoint operation = new SetEndpoint(endpoint(), local);
-    return new Request(sources.read(), ssh, operation);
+    return new Request(sources.read(), ssh, downtime.policy(), operation);
   }
 
   private String options() {

@@ -1,6 +1,7 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +36,10 @@ final class LeavingOptions {
           "The hosts are dead: don't contact them, only remove them from the cluster and"
               + " from etcd.")
   private boolean offline;
+
+  WorkloadPolicy policy() {
+    return draining.policy();
+  }
 
   boolean acceptEven() {
     return acceptEven;

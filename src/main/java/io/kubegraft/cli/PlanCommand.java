@@ -86,7 +86,7 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
   public Integer call() {
     Request request = request();
     try (Session session = request.open(saving::check)) {
-      Planned planned = Planned.of(request.operation(), session);
+      Planned planned = request.plan(session);
       Plan plan = planned.plan();
       OutputFormat.print(rendered(plan, Forecasts.expected(plan, Forecasts.past())));
       saving.save(

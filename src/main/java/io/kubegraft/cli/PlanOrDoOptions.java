@@ -66,7 +66,7 @@ final class PlanOrDoOptions {
     }
     PlanningCommand.Request request = command.request();
     try (Session session = request.open(saving::check)) {
-      Planned planned = Planned.of(request.operation(), session);
+      Planned planned = request.plan(session);
       output.print(format ->
           switch (format) {
             case TEXT ->

@@ -1,12 +1,14 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.inventory.Inventory;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.Change;
 import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.InventoryCommand;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.OutputFormat;
+import io.kubegraft.session.Planned;
 import io.kubegraft.session.RunSettings;
 import io.kubegraft.session.Session;
 import java.util.Optional;
@@ -25,7 +27,12 @@ interface PlanningCommand extends InventoryCommand {
     return request().carryOut(output, run, applying, Optional.of(saved));
   }
 
-  record Request(Inventory inventory, HostLogins ssh, Operation<?> operation) {
+  record Request(
+      Inventory inventory, HostLogins ssh, WorkloadPolicy policy, Operation<?> operation) {
+    Planned plan(Session session) {
+      return Planned.of(operation, policy, session);
+    }
+
     /// @param ready done before anything is connected to
     Session open(Runnable ready) {
       return Session.open(inventory, ssh, operation, ready);
@@ -37,7 +44,7 @@ interface PlanningCommand extends InventoryCommand {
         RunSettings run,
         InventoryCommand command,
         Optional<AgreedPlan> agreed) {
-      return new Change(output, run, command, operation, agreed).carryOut(this::open);
+      return new Change(output, run, command, operation, policy, agreed).carryOut(this::open);
     }
   }
 }

@@ -97,7 +97,7 @@ final class RebootCommand implements Callable<Integer>, PlanningCommand {
   @Option(
       names = "--accept-outage",
       description =
-          "Also reboot a host without which the API is away: the only control plane, or one of fewer than three members of etcd.")
+          "Also reboot a host without which the API is away: the only control plane, the only one behind the endpoint, or one of fewer than three members of etcd.")
   private boolean acceptOutage;
 
   @Mixin private TurnOptions turns = new TurnOptions();
@@ -134,6 +134,7 @@ final class RebootCommand implements Callable<Integer>, PlanningCommand {
     return new Request(
         inventory,
         ssh,
+        draining.policy(),
         new Reboot(
             new RebootRequest(
                 Optional.of(hosts)

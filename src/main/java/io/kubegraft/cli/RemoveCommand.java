@@ -78,7 +78,7 @@ final class RemoveCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     Remove remove = new Remove(leaving.leavers(hosts, part, acceptPending));
-    return new Request(sources.read(), ssh, remove);
+    return new Request(sources.read(), ssh, leaving.policy(), remove);
   }
 
   @Override

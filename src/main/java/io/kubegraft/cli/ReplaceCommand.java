@@ -90,6 +90,7 @@ final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
     return new Request(
         inventory,
         ssh,
+        leaving.policy(),
         stage.of(
             old.equals(newcomer) && !leaver.offline() ? new ReplaceInPlace(replace) : replace,
             this));

@@ -129,6 +129,7 @@ final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
     return new Request(
         inventory,
         ssh,
+        draining.policy(),
         stage.of(
             new UpgradeCluster(wanted, Optional.of(inventory).filter(_ -> folder.isEmpty()), stops),
             this));

@@ -41,7 +41,12 @@ public record PodInfo(
   }
 
   /// @param kind such as ReplicaSet
-  public record Owner(String kind, String name) {}
+  public record Owner(String kind, String name) {
+    /// The name that people use: a Deployment's rather than its ReplicaSet's.
+    public String workload() {
+      return kind.equals("ReplicaSet") ? name.replaceFirst("-[^-]+$", "") : name;
+    }
+  }
 
   public String fullName() {
     return namespace + "/" + name;
@@ -49,12 +54,7 @@ public record PodInfo(
 
   /// What it is a pod of, as people call it: a Deployment rather than its ReplicaSet.
   public String workload() {
-    return namespace
-        + "/"
-        + owner
-            .map(by ->
-                by.kind().equals("ReplicaSet") ? by.name().replaceFirst("-[^-]+$", "") : by.name())
-            .orElse(name);
+    return namespace + "/" + owner.map(Owner::workload).orElse(name);
   }
 
   /// What pods are pods of, and how many of each: `default/web (2)`, in order.

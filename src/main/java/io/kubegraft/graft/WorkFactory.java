@@ -81,6 +81,7 @@ import io.kubegraft.graft.node.UpgradePause;
 import io.kubegraft.graft.reboot.HostCommand;
 import io.kubegraft.graft.reboot.HostReboot;
 import io.kubegraft.graft.reboot.HostReturn;
+import io.kubegraft.graft.rolling.RollingEngine;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
@@ -115,6 +116,7 @@ import java.util.function.Function;
 /// and nothing else.
 public final class WorkFactory {
   private final Fleet fleet;
+  private final RollingEngine rolling;
   private final OfflineWorkFactory offline;
   private final LiveCluster cluster;
   private final CopyRoutes routes;
@@ -134,7 +136,9 @@ public final class WorkFactory {
       Probes probes,
       Set<String> down,
       Function<String, ProxyVariables> proxies,
-      Optional<BackupKey> key) {
+      Optional<BackupKey> key,
+      RollingEngine rolling) {
+    this.rolling = rolling;
     this.offline = new OfflineWorkFactory(fleet, key);
     this.proxies = proxies;
     this.probes = probes;
@@ -151,7 +155,12 @@ public final class WorkFactory {
         step.action() instanceof RemovalAction removal && removal.fromAfar()
             ? cluster.coordinator()
             : fleet.host(step.host());
+    return rolling.around(step, host, workFor(step, host));
+  }
+
+  private Work workFor(Step step, Host host) {
     return switch (step.action()) {
+      case Action.Recheck _ -> rolling.recheck(host);
       case Action.Prepare prepare -> new Preparation(host, prepare, proxies.apply(host.name()));
       case Action.InstallPackages packages ->
           new PackageInstall(host, packages, proxies.apply(host.name()));
@@ -227,6 +236,7 @@ public final class WorkFactory {
           new TrustWorks(
                   fleet,
                   cluster,
+                  rolling.gate(),
                   host,
                   new ServerRestart(
                       host,
@@ -249,12 +259,16 @@ public final class WorkFactory {
 
   private Work turnWork(Host host, TurnAction action) {
     return switch (action) {
-      case TurnAction.Cordon cordon -> new TurnCordon(cluster.api(), cordon);
-      case TurnAction.Drain drain -> new TurnDrain(cluster.api(), drain);
+      case TurnAction.Cordon cordon -> new TurnCordon(cluster.api(), rolling.gate(), cordon);
+      case TurnAction.Drain drain -> new TurnDrain(cluster.api(), rolling.gate(), drain);
       case TurnAction.Check check -> new TurnCheck(check);
       case TurnAction.Uncordon uncordon ->
           new TurnUncordon(
-              cluster.api(), host, uncordon, trial(host, uncordon.nodeName(), uncordon.trial()));
+              cluster.api(),
+              rolling.gate(),
+              host,
+              uncordon,
+              trial(host, uncordon.nodeName(), uncordon.trial()));
     };
   }
 
@@ -294,7 +308,7 @@ public final class WorkFactory {
     return switch (action) {
       case RemovalAction.Cordon cordon ->
           new CordonNode(cluster.api().pods(), cluster.api(), cordon);
-      case RemovalAction.Drain drain -> new DrainNode(cluster.api().pods(), drain);
+      case RemovalAction.Drain drain -> new DrainNode(cluster.api(), rolling.gate(), drain);
       case RemovalAction.LeaveAddress leave -> new AddressRelease(host, leave);
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
       case RemovalAction.RemoveMember member -> new MemberRemoval(host, cluster.etcd(), member);

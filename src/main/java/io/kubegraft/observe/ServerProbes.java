@@ -51,6 +51,11 @@ public final class ServerProbes implements AutoCloseable {
     return new ProbedApi(server("https", address, port, apiHttp));
   }
 
+  /// Opens nothing yet.
+  public EndpointFeed endpoints(String address, int port) {
+    return new EndpointFeed(server("https", address, port, apiHttp));
+  }
+
   /// @param clientUrl `https://host:port`
   public ProbedEtcd etcd(String clientUrl) {
     URI url = gateways.of(clientUrl);

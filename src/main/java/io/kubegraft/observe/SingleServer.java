@@ -13,6 +13,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /// One HTTP server behind a tunnel, and raw requests to it. HTTP/1.1: a connection over which one
 /// request got no answer is given up, and the next is not held up by it.
@@ -65,6 +69,29 @@ final class SingleServer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Exchange.Nothing(new Reply.Unknown("interrupted"));
+    }
+  }
+
+  /// A GET whose whole body must arrive within the limit, with the status 200.
+  <T> HttpResponse<T> fetch(
+      String path, boolean compressed, HttpResponse.BodyHandler<T> body, Duration limit)
+      throws IOException, InterruptedException {
+    Future<HttpResponse<T>> pending =
+        http.sendAsync(
+            HttpRequest.newBuilder(URI.create(scheme + "://127.0.0.1:" + way().localPort() + path))
+                .header("Accept-Encoding", compressed ? "gzip" : "identity")
+                .build(),
+            body);
+    try {
+      HttpResponse<T> response = pending.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      if (response.statusCode() != 200) {
+        throw new IOException("the server responds with " + response.statusCode());
+      }
+      return response;
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException(e);
+    } finally {
+      pending.cancel(true);
     }
   }
 

@@ -5,6 +5,7 @@ import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Handling;
+import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Part;
@@ -27,18 +28,44 @@ import java.util.stream.Stream;
 /// @param leftOut hosts that should be grafted and can't be, each with the reason; the others go on
 /// @param notes what the operator should know and what changes nothing
 /// @param opens inventory names of the hosts that the steps open
+/// @param impacts who will notice the run
 public record Plan(
     List<Step> steps,
     List<Refusal> refusals,
     List<LeftOut> leftOut,
     List<Note> notes,
-    SortedSet<String> opens) {
+    SortedSet<String> opens,
+    List<Impact> impacts) {
   public Plan {
     steps = List.copyOf(steps);
     refusals = List.copyOf(refusals);
     leftOut = List.copyOf(leftOut);
     notes = List.copyOf(notes);
+    impacts = List.copyOf(impacts);
     opens = java.util.Collections.unmodifiableSortedSet(new TreeSet<>(opens));
+  }
+
+  public Plan(
+      List<Step> steps,
+      List<Refusal> refusals,
+      List<LeftOut> leftOut,
+      List<Note> notes,
+      SortedSet<String> opens) {
+    this(steps, refusals, leftOut, notes, opens, List.of());
+  }
+
+  public Plan withSteps(List<Step> others) {
+    return new Plan(others, refusals, leftOut, notes, opens, impacts);
+  }
+
+  public Plan withImpacts(List<Impact> more) {
+    return new Plan(
+        steps,
+        refusals,
+        leftOut,
+        notes,
+        opens,
+        Stream.concat(impacts.stream(), more.stream()).toList());
   }
 
   /// Nothing is done, for one reason.
@@ -52,7 +79,12 @@ public record Plan(
 
   public Plan with(Note note) {
     return new Plan(
-        steps, refusals, leftOut, Stream.concat(notes.stream(), Stream.of(note)).toList(), opens);
+        steps,
+        refusals,
+        leftOut,
+        Stream.concat(notes.stream(), Stream.of(note)).toList(),
+        opens,
+        impacts);
   }
 
   /// Hosts that become what they are not yet: a worker, a control plane, a member of etcd; in

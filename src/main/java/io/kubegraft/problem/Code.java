@@ -579,6 +579,20 @@ public enum Code {
       "There is no room for the pods of the nodes to be removed",
       "The CPU and memory that the pods request are more than what is free on the other nodes, or "
           + "no node has the labels and taints that they need. They would stay Pending."),
+  LAST_REPLICA(
+      Group.STEPS,
+      "The run stopped to keep an application up",
+      "A workload with two or more replicas would have lost its last ready pod, or pods that the run "
+          + "disturbed are not ready again. No further node is disturbed. Find out why the pods are "
+          + "not ready, then run the same command again. `--accept-downtime NAMESPACE/NAME` continues "
+          + "without that workload or Service; `--drain-timeout` waits longer."),
+  UNSTABLE(
+      Group.STEPS,
+      "A component does not stay up",
+      "A kubelet, container runtime, etcd member or static pod must run as the same process for five "
+          + "seconds after a restart, and again at the end of the run. A kubelet reads some settings "
+          + "only when it starts, so the cause may be an old change on the host, such as swap or an "
+          + "edited configuration file. No further node is disturbed."),
   DRAIN(
       Group.STEPS,
       "A node can't be drained",

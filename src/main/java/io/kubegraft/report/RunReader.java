@@ -144,7 +144,7 @@ public final class RunReader {
     }
   }
 
-  private static Optional<Instant> instant(String text) {
+  static Optional<Instant> instant(String text) {
     try {
       return Optional.of(Instant.parse(text));
     } catch (java.time.format.DateTimeParseException e) {

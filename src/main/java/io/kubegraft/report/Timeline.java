@@ -34,6 +34,7 @@ final class Timeline {
           if (!steps.folded().isEmpty()) {
             html.put("p", steps.folded(), "class", "note");
           }
+          new OutageLanes(html, scale, run.proof().path("applications")).write();
           if (!run.felt().isEmpty()) {
             html.put("h3", "Requests of clients at the same time");
             run.felt().forEach(this::felt);

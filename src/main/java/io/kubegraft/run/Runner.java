@@ -5,6 +5,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -153,10 +154,13 @@ public final class Runner {
     if (handles.stream().anyMatch(h -> h.state == State.SKIPPED)) {
       return HostEnd.INTERRUPTED;
     }
-    if (handles.stream().anyMatch(h -> h.state == State.STOPPED)) {
+    // A final check that another host has held up leaves nothing undone on this one.
+    List<Handle> changes =
+        handles.stream().filter(h -> !(h.step.action() instanceof Action.Recheck)).toList();
+    if (changes.stream().anyMatch(h -> h.state == State.STOPPED)) {
       return HostEnd.STOPPED;
     }
-    return handles.stream().allMatch(h -> h.state == State.DONE)
+    return changes.stream().allMatch(h -> h.state == State.DONE)
         ? HostEnd.GRAFTED
         : HostEnd.HELD_UP;
   }
@@ -287,6 +291,9 @@ public final class Runner {
     boolean already = work.check();
     if (!already) {
       guard.accept(step);
+      if (whileWaiting(() -> work.awaitTurn(progress))) {
+        guard.accept(step);
+      }
     }
     String detail = already ? "no change needed" : act(work, progress);
     if (!already) {

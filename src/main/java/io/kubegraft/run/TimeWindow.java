@@ -1,6 +1,7 @@
 package io.kubegraft.run;
 
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.RebootAction;
@@ -73,6 +74,7 @@ public final class TimeWindow implements Brake, Consumer<Event> {
     if (step.action() instanceof TurnAction.Check
         || step.action() instanceof TurnAction.Uncordon
         || step.action() instanceof RebootAction.Return
+        || step.action() instanceof Action.Recheck
         || (begun.contains(turn) && step.part().phase().inTurn())) {
       return Optional.empty();
     }

@@ -9,6 +9,7 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -40,6 +41,7 @@ public final class Change {
   private final RunSettings options;
   private final InventoryCommand operated;
   private final Operation<?> operation;
+  private final WorkloadPolicy policy;
   private final Optional<AgreedPlan> agreed;
   private final PastTimes past = Forecasts.past();
 
@@ -49,7 +51,9 @@ public final class Change {
       RunSettings options,
       InventoryCommand operated,
       Operation<?> operation,
+      WorkloadPolicy policy,
       Optional<AgreedPlan> agreed) {
+    this.policy = policy;
     this.output = output;
     this.options = options;
     this.operated = operated;
@@ -60,6 +64,7 @@ public final class Change {
   /// @param opening opens the session, and first does what it is given
   public int carryOut(Function<Runnable, Session> opening) {
     Pauses.demandSomebody(operation.stops(), output.format());
+    Applications.checkProbes(options.probes());
     // Nobody shall confirm a plan that can't be carried out for want of a place to keep it in.
     Path root = RunFolder.root(System.getenv());
     try (Browser browser = options.browser(root);
@@ -67,7 +72,7 @@ public final class Change {
         Locking locking = locking(session.cluster().api())) {
       // First: while another run changes the cluster, a plan is old before it is read.
       locking.begin(holder("not started"));
-      Planned planned = asAgreed(Planned.of(operation, session));
+      Planned planned = asAgreed(Planned.of(operation, policy, session));
       Plan plan = planned.plan();
       show(plan);
       if (!plan.refusals().isEmpty()) {
@@ -103,9 +108,14 @@ public final class Change {
         .ifPresent(lock -> {
           try (lock) {
             Watching.clear(session, state);
-            session.cluster().api().trialPods().deleteAll();
+            removeLeftovers(session.cluster().api());
           }
         });
+  }
+
+  private static void removeLeftovers(KubeApi api) {
+    api.trialPods().deleteAll();
+    api.surges().endAll();
   }
 
   private void show(Plan plan) {
@@ -141,7 +151,7 @@ public final class Change {
         RunLock lock = lock(session, planned.state(), locking, holder(run.id()));
         // Closed before the run's folder: so it shows the run's end, too.
         browser) {
-      session.cluster().api().trialPods().deleteAll();
+      removeLeftovers(session.cluster().api());
       Planned current = asItIsNow(planned);
       Plan plan = current.plan();
       if (plan.steps().isEmpty()) {
@@ -152,10 +162,15 @@ public final class Change {
       browser.show(Routes.of(run.id()), output.people());
       Optional<Watch> watch = Watching.begin(session, plan, current.state());
       Event.RunResult result;
-      try (LiveProbes probes = new LiveProbes(session.cluster(), session.forks())) {
+      try (LiveProbes probes = new LiveProbes(session.cluster(), session.forks());
+          Applications applications =
+              new Applications(session, current, policy, options.probes())) {
         result =
             run.carryOut(
-                plan, past, means(session, current, probes, lock, watch), operation.stops());
+                plan,
+                past,
+                means(session, current, probes, lock, watch, applications),
+                operation.stops());
       } finally {
         watch.ifPresent(Watch::close);
       }
@@ -214,7 +229,12 @@ public final class Change {
   }
 
   private RecordedRun.Means means(
-      Session session, Planned planned, LiveProbes probes, RunLock lock, Optional<Watch> watch) {
+      Session session,
+      Planned planned,
+      LiveProbes probes,
+      RunLock lock,
+      Optional<Watch> watch,
+      Applications applications) {
     Plan plan = planned.plan();
     WorkFactory works =
         new WorkFactory(
@@ -225,7 +245,8 @@ public final class Change {
             probes,
             RequiredServers.down(plan, planned.state()),
             host -> proxy(session, host),
-            operation.backupKey());
+            operation.backupKey(),
+            applications.engine());
     return new RecordedRun.Means(
         session.fleet(),
         session.forks(),
@@ -235,7 +256,8 @@ public final class Change {
         new Guard(
             new LiveVitals(session.cluster(), watch, RequiredServers.deadMembers(plan)),
             Clock.SYSTEM),
-        watch);
+        watch,
+        applications.watch());
   }
 
   private static ProxyVariables proxy(Session session, String host) {

@@ -104,6 +104,7 @@ public record OfflineRun(
         new Lanes(() -> Duration.ZERO),
         lock::lost,
         lock::before,
+        Optional.empty(),
         Optional.empty());
   }
 

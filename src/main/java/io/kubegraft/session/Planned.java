@@ -6,16 +6,18 @@ import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Code;
 import java.util.function.Supplier;
 
 /// A plan, the cluster that it was made for, and how it is made once more.
 public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
-  public static <F> Planned of(Operation<F> operation, Session session) {
-    return of(operation, session, operation.survey(session));
+  public static <F> Planned of(Operation<F> operation, WorkloadPolicy policy, Session session) {
+    return of(operation, policy, session, operation.survey(session));
   }
 
-  private static <F> Planned of(Operation<F> operation, Session session, F found) {
+  private static <F> Planned of(
+      Operation<F> operation, WorkloadPolicy policy, Session session, F found) {
     Plan plan =
         StepSurvey.admitted(
             operation.plan(session.spec(), found), session.fleet(), session.forks());
@@ -29,12 +31,13 @@ public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
               .map(Planned::refused)
               .orElse(plan);
     }
+    plan = RollingSurvey.apply(plan, session, operation.state(found), policy);
     return new Planned(
         TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
             .map(plan::with)
             .orElse(plan),
         operation.state(found),
-        () -> of(operation, session, operation.surveyAgain(session, found)));
+        () -> of(operation, policy, session, operation.surveyAgain(session, found)));
   }
 
   private static Plan refused(Rotation rotation) {

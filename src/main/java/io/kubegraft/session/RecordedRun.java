@@ -1,6 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.Availability;
+import io.kubegraft.cluster.Downtime;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.inventory.ClusterSpec;
@@ -9,6 +10,7 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.run.ApplicationWatch;
 import io.kubegraft.run.Brake;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Forecast;
@@ -47,6 +49,7 @@ public final class RecordedRun implements AutoCloseable {
   private final Reporting reporting;
   private final Journal journal;
   private final RunLog log = new RunLog();
+  private Optional<Downtime> downtime = Optional.empty();
 
   /// What steps are done with, and what holds them back.
   ///
@@ -60,7 +63,8 @@ public final class RecordedRun implements AutoCloseable {
       Lanes lanes,
       Supplier<Optional<String>> inTheWay,
       Consumer<Step> guard,
-      Optional<Watch> watch) {}
+      Optional<Watch> watch,
+      Optional<ApplicationWatch> applications) {}
 
   /// @param root where runs are kept
   public RecordedRun(Path root, OutputFormat output, Operator operator) {
@@ -99,6 +103,7 @@ public final class RecordedRun implements AutoCloseable {
           event -> {
             watch.ifPresent(open -> open.accept(event));
             window.ifPresent(open -> open.accept(event));
+            means.applications().ifPresent(open -> open.accept(event));
           };
       Consumer<Event> events =
           journal.andThen(log).andThen(watching).andThen(forecast).andThen(view);
@@ -111,6 +116,7 @@ public final class RecordedRun implements AutoCloseable {
           step -> window.flatMap(open -> open.before(step)).or(() -> new Pauses(view).before(step));
       Map<String, Runner.HostEnd> ends =
           runner.run(plan, brake, Executors.newVirtualThreadPerTaskExecutor());
+      downtime = means.applications().map(ApplicationWatch::downtime);
       Duration took = Duration.between(begin, Instant.now());
       Event.RunResult result = Results.of(ends, plan, log.undone(), means.fleet().opened(), took);
       events.accept(new Event.RunFinished(Instant.now(), result));
@@ -155,7 +161,8 @@ public final class RecordedRun implements AutoCloseable {
   /// @param lost why the cluster's lock is no longer ours
   /// @return the exit code
   public int end(
-      Event.RunResult result, Proof proof, Operator reader, Supplier<Optional<String>> lost) {
+      Event.RunResult result, Proof read, Operator reader, Supplier<Optional<String>> lost) {
+    Proof proof = read.with(downtime);
     output.print(format ->
         switch (format) {
           case TEXT ->

@@ -1,7 +1,9 @@
 package io.kubegraft.session;
 
 import io.kubegraft.graft.copy.CopyLimit;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 
 /// How a run is begun and watched.
 public interface RunSettings {
@@ -10,6 +12,9 @@ public interface RunSettings {
 
   /// Whether the cluster's lock may be taken over from another run.
   boolean breakLock();
+
+  /// The URLs that are requested throughout the run.
+  List<URI> probes();
 
   /// How much a host in service may send to new ones.
   default CopyLimit copyLimit() {

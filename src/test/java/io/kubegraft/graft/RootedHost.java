@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 /// into its /usr/local/bin. Ports lead to where the test says. Of this machine's processes it sees
 /// none, and ends none: those that it has are made by the test, too.
 public final class RootedHost implements Host {
+  public static final String MAIN_PID = "show) cat \"/run/$4.pid\" ;;";
+
   private final String name;
   private final Path root;
   private final Map<String, Integer> ports = new HashMap<>();
@@ -99,6 +101,17 @@ public final class RootedHost implements Host {
   public void process(int number, String... arguments) {
     inPod(number, staticPod(number));
     file("/proc/" + number + "/cmdline", String.join("\0", arguments) + "\0");
+  }
+
+  /// The main process of a service, for a `systemctl` that has the case {@link #MAIN_PID}.
+  public void service(String name, int number, int uptimeSeconds) {
+    file("/run/" + name + ".service.pid", "MainPID=" + number + "\n");
+    file("/proc/uptime", "1000.00 0.00\n");
+    file("/proc/" + number + "/cmdline", name + "\0");
+    file(
+        "/proc/" + number + "/stat",
+        "%d (%s) S %s%d 0\n"
+            .formatted(number, name, "0 ".repeat(18), (1000 - uptimeSeconds) * 100));
   }
 
   /// How the control group of that process's static pod is called.

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
 import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ControlPlaneKeys;
+import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.Rotated;
@@ -175,6 +176,10 @@ final class CareLooks {
   }
 
   RebootFindings reboot(Looks looks, String ownBootId) {
+    return reboot(looks, ownBootId, Optional.empty());
+  }
+
+  RebootFindings reboot(Looks looks, String ownBootId, Optional<EndpointUse> endpointUse) {
     return new RebootFindings(
         looks.state(),
         Looks.NO_PODS,
@@ -192,6 +197,7 @@ final class CareLooks {
                     List.of(),
                     List.of())),
         Map.copyOf(cluster.reboots),
-        ownBootId);
+        ownBootId,
+        endpointUse);
   }
 }

@@ -4,6 +4,7 @@ import static io.kubegraft.plan.Plans.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ControlPlaneKeys;
+import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.RebootMark;
@@ -358,6 +359,23 @@ class CareRulesTest {
             "a reboot is not safe:  swap",
             "kubegraft itself runs on it");
     assertThat(hosts(plan, "reboot")).containsExactly("w-2");
+  }
+
+  @Test
+  void theOnlyControlPlaneBehindTheEndpointIsNotRebootedWithoutConsent() {
+    Machine first = cluster.machines(Machine::isControlPlane).getFirst();
+    cluster.endpoint = Optional.of("api.example.org:6443");
+    EndpointUse use = new EndpointUse(Optional.empty(), List.of(first.address()), false);
+
+    Plan plan =
+        RebootPlan.of(
+            cluster.spec(),
+            new CareLooks(cluster).reboot(looks(cluster), "", Optional.of(use)),
+            CareTasks.rebooting(false, false, 2, false));
+
+    assertThat(plan.leftOut()).extracting(LeftOut::host).containsExactly(first.name);
+    assertThat(plan.leftOut().getFirst().what())
+        .contains("leads only to " + first.name, "--local-proxy");
   }
 
   @Test

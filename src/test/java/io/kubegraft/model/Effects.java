@@ -102,6 +102,7 @@ final class Effects {
             assertThat(host.registered).as("it is a node").isTrue();
             host.taints.remove(Grafting.TAINT);
           });
+      case Action.Recheck _ -> List.of();
       case Action.OwnName _ -> List.of(() -> host.ownName = true);
       case Action.AddLocalProxy proxy -> List.of(() -> host.upstreams = proxy.servers());
       case CertificateAction action -> ofCertificates(action);

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -126,6 +127,20 @@ final class Laws {
             .as("%s waits for %s", away.get(i).id(), other.id())
             .isTrue();
       }
+    }
+  }
+
+  /// Whatever is wrong with a change shows on one working node, and its failure holds up the
+  /// others.
+  static void oneNodeGoesFirst(Plan plan, Predicate<String> working) {
+    List<Step> disturbing =
+        plan.steps().stream()
+            .filter(step -> (step.drains() || step.restartsKubelet()) && working.test(step.host()))
+            .toList();
+    for (Step step : disturbing.stream().skip(1).toList()) {
+      assertThat(Plans.before(plan, step.id()))
+          .as("what %s waits for", step.id())
+          .contains(disturbing.getFirst().id());
     }
   }
 

@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.rolling.RollingOrder;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
@@ -38,6 +39,7 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// One run of a plan on a {@link ModelCluster}, by the real {@link Runner} and {@link Guard}. Steps
@@ -67,7 +69,10 @@ final class ModelRun implements Guard.Vitals {
       Set<String> leaving,
       List<String> log) {
     this.cluster = cluster;
-    this.plan = plan;
+    Predicate<String> working =
+        host -> state.flatMap(it -> it.node(host)).filter(it -> it.ready().isHealthy()).isPresent();
+    this.plan = state.isPresent() ? RollingOrder.of(plan, working) : plan;
+    Laws.oneNodeGoesFirst(this.plan, working);
     this.leaving = leaving;
     this.log = log;
     this.coordinator = state.map(it -> cluster.machine(it.api().coordinator()));
@@ -220,7 +225,7 @@ final class ModelRun implements Guard.Vitals {
             assertThat(troubles(all)).as("not healthy when %s begins", step.id()).isEmpty();
           }
           // A restore takes the API and the quorum away; its own laws are among its effects.
-          if (plan.steps().getLast().action() instanceof BackupAction.End) {
+          if (plan.steps().stream().anyMatch(it -> it.action() instanceof BackupAction.End)) {
             effect.run();
           } else {
             Laws.during(cluster, leaving, effect);

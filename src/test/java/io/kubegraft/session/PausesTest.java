@@ -113,6 +113,7 @@ class PausesTest {
                 new Lanes(() -> Duration.ZERO),
                 Optional::empty,
                 _ -> {},
+                Optional.empty(),
                 Optional.empty());
         exit = Results.exitCode(run.carryOut(plan, PastTimes.none(), means, Stops.NONE));
       }

@@ -133,8 +133,13 @@ record CertificateFiles(
         .orElseThrow(() -> failure(item, "its CA is not on this host"));
   }
 
-  void restart(Progress progress) {
-    new Programs(host).restart(batch.restarts(), progress);
+  /// @param verified whether the kubelet must stay up
+  void restart(boolean verified, Progress progress) {
+    if (verified) {
+      new Programs(host).restart(batch.restarts(), progress);
+    } else {
+      new Programs(host).restartUnverified(batch.restarts(), progress);
+    }
   }
 
   HostCertificates read() {

@@ -75,7 +75,7 @@ public final class CertificateRenewal implements Work {
       if (installs) {
         files.install(progress);
         restarted = true;
-        files.restart(progress);
+        files.restart(proof.isPresent(), progress);
       }
       if (proof.isPresent()) {
         files.forgetOld(proof.get().await(progress));
@@ -96,12 +96,22 @@ public final class CertificateRenewal implements Work {
         || !files.takeBack()) {
       return why;
     }
-    if (restarted) {
-      files.restart(progress);
+    String kubelet = "";
+    try {
+      if (restarted) {
+        files.restart(true, progress);
+      }
+    } catch (StepException e) {
+      if (e.code() != Code.UNSTABLE) {
+        throw e;
+      }
+      kubelet = " The kubelet does not stay up with them either, so the cause is elsewhere.";
     }
     return new StepException(
         Code.CERTIFICATE_RENEWAL,
-        why.getMessage() + "\nThe old certificates were put back, unless they have expired.",
+        why.getMessage()
+            + "\nThe old certificates were put back, unless they have expired."
+            + kubelet,
         Next.on(files.host().name(), "crictl ps -a; journalctl -u kubelet -n 30").thenApply(),
         why);
   }

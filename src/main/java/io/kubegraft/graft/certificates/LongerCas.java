@@ -48,7 +48,7 @@ record LongerCas(Fleet fleet, Host host, List<Longer> cas, Consumer<Progress> lo
                 "[ ! -r /etc/etcd.env ] || { systemctl reset-failed etcd.service; systemctl restart --no-block etcd.service; }",
                 Duration.ofMinutes(1));
           }
-          new Programs(host).restart(restarts, progress);
+          new Programs(host).restartUnverified(restarts, progress);
         });
   }
 

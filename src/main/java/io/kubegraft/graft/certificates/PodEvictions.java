@@ -3,11 +3,11 @@ package io.kubegraft.graft.certificates;
 import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Rotation;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
-import io.kubegraft.observe.api.RefusedEviction;
 import io.kubegraft.observe.api.Rotations;
 import io.kubegraft.observe.api.Workloads;
 import io.kubegraft.plan.node.Evictions;
@@ -40,11 +40,16 @@ final class PodEvictions implements Work {
   private static final int AT_ONCE = 5;
 
   private final KubeApi api;
+  private final WorkloadGate gate;
   private final Host host;
   private final TrustAction.RestartPods action;
   private final List<PodInfo> evicted = new ArrayList<>();
 
-  PodEvictions(KubeApi api, Host host, TrustAction.RestartPods action) {
+  /// Of the latest look.
+  private final List<WorkloadGate.Hold> holds = new ArrayList<>();
+
+  PodEvictions(KubeApi api, WorkloadGate gate, Host host, TrustAction.RestartPods action) {
+    this.gate = gate;
     this.api = api;
     this.host = host;
     this.action = action;
@@ -107,13 +112,17 @@ final class PodEvictions implements Work {
             .collect(Collectors.toCollection(ArrayList::new));
     while (!left.isEmpty()) {
       int before = evicted.size() - left.size();
-      Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
-          .until(
-              () -> advance(left).filter(_ -> evicted.size() - left.size() == before),
-              Code.DRAIN,
-              Next.kubectl("get pods,poddisruptionbudgets -A")
-                  .as("a pod that its operator or a drain replaces counts as restarted")
-                  .thenApply());
+      try {
+        Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
+            .until(
+                () -> advance(left).filter(_ -> evicted.size() - left.size() == before),
+                Code.DRAIN,
+                Next.kubectl("get pods,poddisruptionbudgets -A")
+                    .as("a pod that its operator or a drain replaces counts as restarted")
+                    .thenApply());
+      } catch (StepException e) {
+        throw WorkloadGate.explain(e, holds);
+      }
     }
   }
 
@@ -126,6 +135,7 @@ final class PodEvictions implements Work {
   /// One that a budget holds keeps no other waiting. Of a namespace one goes at a time: there,
   /// workloads may be each other's replicas, as Rook's OSDs are.
   private Optional<String> advance(List<Workload> left) {
+    holds.clear();
     List<String> missing = new ArrayList<>();
     Set<String> busy =
         left.stream()
@@ -170,7 +180,8 @@ final class PodEvictions implements Work {
         going.removeIf(api.pods()::isGone);
         return Optional.of("a pod of " + any.workload() + " has not ended");
       }
-      if (any.isReplica() || any.isOfDaemonSet()) {
+      if ((any.isReplica() || any.isOfDaemonSet())
+          && !gate.terms().accepted().contains(any.workload())) {
         Workloads.Replicas now = api.workloads().of(any.namespace(), any.owner().orElseThrow());
         if (now.ready() < now.wanted() - spared) {
           return Optional.of(
@@ -183,9 +194,10 @@ final class PodEvictions implements Work {
       }
       while (!waiting.isEmpty() && going.size() < atOnce) {
         PodInfo pod = waiting.getFirst();
-        Optional<RefusedEviction> refused =
-            api.pods().isGone(pod) ? Optional.empty() : api.pods().evict(pod);
+        Optional<WorkloadGate.Hold> refused =
+            api.pods().isGone(pod) ? Optional.empty() : gate.evict(pod);
         if (refused.isPresent()) {
+          holds.add(refused.get());
           return Optional.of(pod.fullName() + " is not evicted: " + refused.get().why());
         }
         busy = true;

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -10,23 +11,32 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The kubelet and the static pods of a host, which restart for a certificate, a CA or a key.
 record Programs(Host host) {
-  /// systemd itself gives a service 90 seconds to stop.
-  private static final Duration TO_STOP = Duration.ofMinutes(2);
-
   private static final Duration PAUSE = Duration.ofMillis(300);
 
-  /// @param names the kubelet last: it starts the others again
+  /// The kubelet goes first, and must stay up: nothing else would start the static pods again. Its
+  /// restart also resets their back-off.
   void restart(Collection<String> names, Progress progress) {
+    if (names.contains(Batch.KUBELET)) {
+      restartUnverified(List.of(Batch.KUBELET), progress);
+      new Components(host).awaitStable(List.of(Batch.KUBELET), progress);
+    }
+    restartUnverified(
+        names.stream().filter(name -> !name.equals(Batch.KUBELET)).toList(), progress);
+  }
+
+  /// In this order, for a host that is down: its kubelet may not stay up before later steps are
+  /// done.
+  void restartUnverified(Collection<String> names, Progress progress) {
     for (String program : names) {
       progress.at("restarting " + program);
       if (program.equals(Batch.KUBELET)) {
-        host.must(
-            "systemctl reset-failed kubelet.service; systemctl restart kubelet.service", TO_STOP);
+        new Components(host).restartKubelet();
       } else {
         new StaticPod(host, program).end();
       }

@@ -3,6 +3,7 @@ package io.kubegraft.graft.certificates;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.step.Work.Progress;
@@ -27,7 +28,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Does the steps of a {@link TrustAction}. How far a rotation is, each reads from the cluster.
-public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRestart servers) {
+public record TrustWorks(
+    Fleet fleet, LiveCluster cluster, WorkloadGate workloads, Host host, ServerRestart servers) {
 
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd't'HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -96,7 +98,7 @@ public record TrustWorks(Fleet fleet, LiveCluster cluster, Host host, ServerRest
                           .configMaps()
                           .clusterInfoCas()
                           .equals(Optional.of(files().encoded(path))));
-      case TrustAction.RestartPods pods -> new PodEvictions(cluster.api(), host, pods);
+      case TrustAction.RestartPods pods -> new PodEvictions(cluster.api(), workloads, host, pods);
       case TrustAction.TokenSecrets secrets ->
           new TokenSigning(
               cluster.api().accountTokens(),

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
+import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -31,10 +32,11 @@ public record ControlPlanePause(Host host) {
   }
 
   public String start(BackupAction.Serve action, Progress progress) {
-    host.must(
-        "systemctl reset-failed kubelet.service; systemctl %s kubelet.service"
-            .formatted(action.anew() ? "restart" : "start"),
-        LIMIT);
+    if (action.anew()) {
+      new Components(host).restartKubelet();
+    } else {
+      host.must("systemctl reset-failed kubelet.service; systemctl start kubelet.service", LIMIT);
+    }
     try (LiveCluster cluster = LiveCluster.on(host)) {
       new Waiting(LIMIT, Duration.ofMillis(500), progress)
           .until(

@@ -2,12 +2,14 @@ package io.kubegraft.graft.node;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.graft.rolling.Replacements;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.Attachments;
+import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.Pods;
-import io.kubegraft.observe.api.RefusedEviction;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Many;
@@ -26,8 +28,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Evicts a node's pods by the eviction API, which respects PodDisruptionBudgets, and waits until
-/// they are gone and their volumes detached.
+/// Evicts a node's pods through the {@link WorkloadGate} and the eviction API, which respects
+/// PodDisruptionBudgets, and waits until they are gone and their volumes detached.
 ///
 /// Which pods may go is judged once more, by the plan's own rules, before the first one does. An
 /// eviction that is refused, by a budget or for another reason, holds up no other pod and is asked
@@ -39,9 +41,12 @@ import java.util.stream.Collectors;
 public final class DrainNode implements Work {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
+  private final KubeApi api;
+  private final WorkloadGate gate;
   private final Pods pods;
   private final Drain action;
   private final Attachments attachments;
+  private final boolean leaves;
   private final Next wayBack;
 
   /// IDs of the pods that were there at the beginning.
@@ -50,24 +55,30 @@ public final class DrainNode implements Work {
   /// IDs of pods that the API has let go; they end in their own time.
   private final Set<String> evicted = new HashSet<>();
 
-  /// What the API said last of each pod that it does not evict yet, by the pod's ID.
-  private final Map<String, RefusedEviction> held = new HashMap<>();
+  /// Why each pod is not evicted yet, by the pod's ID.
+  private final Map<String, WorkloadGate.Hold> held = new HashMap<>();
 
   /// IDs of pods whose eviction got no answer. They are asked for last: they must not keep the
   /// others from being asked for.
   private final Set<String> silent = new HashSet<>();
 
-  public DrainNode(Pods pods, Drain action) {
+  /// For a node that leaves: the step also waits for the evicted workloads.
+  public DrainNode(KubeApi api, WorkloadGate gate, Drain action) {
     this(
-        pods,
+        api,
+        gate,
         action,
+        true,
         Next.kubectl("uncordon " + action.nodeName()).as("if the node shall stay after all"));
   }
 
   /// @param wayBack the last advice of a failure
-  DrainNode(Pods pods, Drain action, Next wayBack) {
+  DrainNode(KubeApi api, WorkloadGate gate, Drain action, boolean leaves, Next wayBack) {
     this.wayBack = wayBack;
-    this.pods = pods;
+    this.api = api;
+    this.gate = gate;
+    this.leaves = leaves;
+    this.pods = api.pods();
     this.action = action;
     this.attachments = pods.attachments(action.nodeName());
   }
@@ -100,18 +111,19 @@ public final class DrainNode implements Work {
                   .collect(Collectors.joining("\n  ")),
           Next.apply());
     }
+    Replacements replacements = new Replacements(api, gate.terms(), leaves ? all : List.of());
     try {
       Waiting.exactly(Duration.ofSeconds(action.eviction().seconds()), PAUSE, progress)
           .eager()
           .until(this::missing, Code.DRAIN, next());
     } catch (StepException e) {
-      Next looks = Next.all(held.values().stream().map(RefusedEviction::look));
       throw StayingPods.explain(
-          new StepException(e.code(), e.problem().what(), looks.then(e.next()), e),
+          WorkloadGate.explain(e, held.values()),
           pods,
           action.nodeName(),
           all.stream().map(PodInfo::fullName).collect(Collectors.toSet())::contains);
     }
+    replacements.await(wayBack, progress);
     return all.isEmpty()
         ? "volumes detached"
         : all.size() == 1 ? "1 pod evicted" : all.size() + " pods evicted";
@@ -148,7 +160,7 @@ public final class DrainNode implements Work {
   /// @return whether there was an answer, so that the next one may be asked for
   private boolean evict(PodInfo pod) {
     try {
-      Optional<RefusedEviction> refused = pods.evict(pod);
+      Optional<WorkloadGate.Hold> refused = gate.evict(pod);
       refused.ifPresentOrElse(
           why -> held.put(pod.id(), why),
           () -> {
@@ -163,7 +175,7 @@ public final class DrainNode implements Work {
       silent.add(pod.id());
       held.put(
           pod.id(),
-          new RefusedEviction(
+          WorkloadGate.Hold.of(
               "no answer, perhaps of an admission webhook: " + ApiWords.of(e), Next.none()));
       return false;
     }

@@ -2,6 +2,7 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
@@ -12,16 +13,19 @@ import io.kubegraft.problem.Next;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// The workloads that had pods on a node, and how many of their pods were ready before its drain.
-/// Without a PodDisruptionBudget nothing else keeps the next drain from taking their last ones.
+/// The next node is drained when they have as many again.
 ///
 /// The Node object keeps the numbers, so a run that continues waits for the same.
-record DrainedWorkloads(KubeApi api, String node, Duration limit) {
+///
+/// @param accepted workloads that are not waited for
+record DrainedWorkloads(KubeApi api, String node, Set<String> accepted, Duration limit) {
   static final String ANNOTATION = "kubegraft.io/ready-before";
 
   /// Kubernetes gives a Deployment as long before it calls its rollout stuck.
@@ -31,8 +35,8 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
   private static final Pattern ENTRY =
       Pattern.compile("([a-z0-9-]+)/(\\w+)/([a-z0-9.-]+)=(\\d{1,9})");
 
-  DrainedWorkloads(KubeApi api, String node) {
-    this(api, node, LIMIT);
+  DrainedWorkloads(KubeApi api, WorkloadGate gate, String node) {
+    this(api, node, gate.terms().accepted(), LIMIT);
   }
 
   /// What was written before a drain that was cut off stays.
@@ -80,9 +84,10 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
     Matcher entry = ENTRY.matcher(api.nodes().annotation(node, ANNOTATION).orElse(""));
     while (entry.find()) {
       int before = Integer.parseInt(entry.group(4));
-      Workloads.Replicas now =
-          api.workloads().of(entry.group(1), new PodInfo.Owner(entry.group(2), entry.group(3)));
-      if (now.ready() < Math.min(before, now.wanted())) {
+      PodInfo.Owner owner = new PodInfo.Owner(entry.group(2), entry.group(3));
+      Workloads.Replicas now = api.workloads().of(entry.group(1), owner);
+      if (!accepted.contains(entry.group(1) + "/" + owner.workload())
+          && now.ready() < Math.min(before, now.wanted())) {
         return Optional.of(
             "%s %s/%s: %d ready, %d before %s was drained"
                 .formatted(
@@ -95,7 +100,7 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
   /// Before another node is drained, whoever has drained those before it.
   void awaitAll(Work.Progress progress) {
     for (Node drained : api.nodes().with(TurnAction.DRAINED)) {
-      new DrainedWorkloads(api, drained.name(), limit).await(progress);
+      new DrainedWorkloads(api, drained.name(), accepted, limit).await(progress);
     }
   }
 
@@ -109,13 +114,18 @@ record DrainedWorkloads(KubeApi api, String node, Duration limit) {
   /// The node takes pods again, if we have cordoned it. Some pods can run on one node only, so of
   /// nodes that are away together the last one waits for the workloads of all.
   void endTurn(Work.Progress progress) {
+    uncordon();
+    if (api.nodes().with(TurnAction.LABEL).isEmpty()) {
+      awaitAll(progress);
+    }
+  }
+
+  /// The same without waiting: the next turn of any node does that.
+  void uncordon() {
     api.nodes().label(node, Map.of(TurnAction.DRAINED, ""));
     if (isCordonedByUs()) {
       api.pods().uncordon(node);
       api.nodes().unlabel(node, TurnAction.LABEL);
-    }
-    if (api.nodes().with(TurnAction.LABEL).isEmpty()) {
-      awaitAll(progress);
     }
   }
 }

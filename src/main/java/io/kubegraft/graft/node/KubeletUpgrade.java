@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
@@ -13,6 +14,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
+import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,14 +30,6 @@ public final class KubeletUpgrade implements Work {
 
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final Duration TO_CHANGE = Duration.ofMinutes(2);
-
-  /// systemd refuses to start a unit that has just failed too often, also with another program.
-  private static final String RESTART =
-      """
-      # restart the kubelet
-      systemctl reset-failed kubelet.service 2>/dev/null || :
-      systemctl restart kubelet.service
-      """;
 
   private final KubeApi api;
   private final Host host;
@@ -113,9 +107,18 @@ public final class KubeletUpgrade implements Work {
 
   /// @return why the node is not well with that version
   private Optional<String> restarted(String version, Progress progress) {
-    return host.run(RESTART, TO_CHANGE).ok()
-        ? new Waiting(limit, PAUSE, progress).eager().timeout(() -> missing(version), next())
-        : Optional.of(host.name() + ": kubelet.service did not start");
+    Components components = new Components(host);
+    try {
+      components.restartKubelet();
+    } catch (RemoteException e) {
+      if (e.kind() != RemoteException.Kind.COMMAND) {
+        throw e;
+      }
+      return Optional.of(host.name() + ": kubelet.service did not start");
+    }
+    return new Waiting(limit, PAUSE, progress)
+        .eager()
+        .timeout(() -> missing(version).or(() -> components.unstable(Components.KUBELET)), next());
   }
 
   private void change(String how) {

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
@@ -15,8 +16,10 @@ import java.util.Map;
 public final class TurnCordon implements Work {
   private final KubeApi api;
   private final Cordon action;
+  private final DrainedWorkloads workloads;
 
-  public TurnCordon(KubeApi api, Cordon action) {
+  public TurnCordon(KubeApi api, WorkloadGate gate, Cordon action) {
+    this.workloads = new DrainedWorkloads(api, gate, action.nodeName());
     this.api = api;
     this.action = action;
   }
@@ -31,7 +34,7 @@ public final class TurnCordon implements Work {
 
   @Override
   public String act(Progress progress) {
-    new DrainedWorkloads(api, action.nodeName()).awaitAll(progress);
+    workloads.awaitAll(progress);
     if (api.nodes().named(action.nodeName()).filter(Node::unschedulable).isPresent()) {
       throw new StepException(
           Code.DRAIN,

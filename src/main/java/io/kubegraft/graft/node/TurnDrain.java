@@ -1,5 +1,6 @@
 package io.kubegraft.graft.node;
 
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
@@ -16,12 +17,13 @@ public final class TurnDrain implements Work {
   private final DrainNode drain;
   private final DrainedWorkloads workloads;
 
-  public TurnDrain(KubeApi api, TurnAction.Drain action) {
+  public TurnDrain(KubeApi api, WorkloadGate gate, TurnAction.Drain action) {
     this.node = action.nodeName();
     this.reboots = action.version().equals(TurnAction.REBOOT);
     this.drain =
-        new DrainNode(api.pods(), new RemovalAction.Drain(node, action.eviction()), Next.none());
-    this.workloads = new DrainedWorkloads(api, node);
+        new DrainNode(
+            api, gate, new RemovalAction.Drain(node, action.eviction()), false, Next.none());
+    this.workloads = new DrainedWorkloads(api, gate, node);
   }
 
   @Override
@@ -59,12 +61,16 @@ public final class TurnDrain implements Work {
   }
 
   private StepException setAside(StepException failure, Progress progress) {
-    if (failure.code() != Code.DRAIN) {
+    if (failure.code() != Code.DRAIN && failure.code() != Code.LAST_REPLICA) {
       return failure;
     }
     String then = workloads.isCordonedByUs() ? "takes pods again." : "stays cordoned.";
     try {
-      workloads.endTurn(progress);
+      if (failure.code() == Code.LAST_REPLICA) {
+        workloads.uncordon();
+      } else {
+        workloads.endTurn(progress);
+      }
     } catch (StepException worse) {
       return new StepException(
           worse.code(),
@@ -73,7 +79,7 @@ public final class TurnDrain implements Work {
           worse);
     }
     return new StepException(
-        Code.DRAIN,
+        failure.code(),
         failure.getMessage()
             + "\n"
             + node

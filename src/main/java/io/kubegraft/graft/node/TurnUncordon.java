@@ -1,6 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.Node;
+import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.graft.trial.TrialGate;
@@ -22,11 +23,11 @@ public final class TurnUncordon implements Work {
   private final Uncordon action;
   private final TrialGate trial;
 
-  public TurnUncordon(KubeApi api, Host host, Uncordon action, TrialGate trial) {
+  public TurnUncordon(KubeApi api, WorkloadGate gate, Host host, Uncordon action, TrialGate trial) {
     this.trial = trial;
     this.api = api;
     this.host = host;
-    this.workloads = new DrainedWorkloads(api, action.nodeName());
+    this.workloads = new DrainedWorkloads(api, gate, action.nodeName());
     this.action = action;
   }
 

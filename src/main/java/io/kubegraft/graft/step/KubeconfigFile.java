@@ -5,16 +5,12 @@ import io.kubegraft.observe.call.Kubeconfig;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /// A kubeconfig on a host. The kubelet, the controller manager and the scheduler read theirs only
 /// when they start, so replacing one of these includes a restart.
 public final class KubeconfigFile {
-  /// systemd itself gives a service 90 seconds to stop.
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-
   private static final String KUBELET = "kubelet";
   private static final Map<String, String> READERS =
       Map.of(
@@ -72,7 +68,7 @@ public final class KubeconfigFile {
   private void restartWith(String name, String text, Progress progress) {
     progress.at("restarting " + name);
     if (name.equals(KUBELET)) {
-      file.change(text, () -> host.must("systemctl restart kubelet.service", LIMIT));
+      file.change(text, new Components(host)::restartKubelet);
     } else {
       new StaticPod(host, name).restartWith(file, text, progress);
     }

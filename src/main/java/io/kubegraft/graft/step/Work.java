@@ -11,6 +11,13 @@ public interface Work {
     return false;
   }
 
+  /// Waits until it may begin. An interruption ends the wait.
+  ///
+  /// @return whether it had to wait, so that the guard must look at the cluster again
+  default boolean awaitTurn(Progress progress) {
+    return false;
+  }
+
   /// Makes it so.
   ///
   /// @return what was done, in a few words

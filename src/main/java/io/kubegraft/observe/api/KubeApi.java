@@ -342,6 +342,10 @@ public final class KubeApi implements AutoCloseable {
     return new Webhooks(client);
   }
 
+  public Surges surges() {
+    return new Surges(client, once, writes, patches);
+  }
+
   public Workloads workloads() {
     return new Workloads(client);
   }

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.PodState;
 import io.kubegraft.cluster.Resources;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,6 +51,26 @@ final class PodReader {
         tolerates(pod),
         FromApi.orEmpty(pod.getSpec().getNodeSelector()),
         nodes(pod.getSpec()));
+  }
+
+  static PodState state(Pod pod) {
+    boolean terminating = pod.getMetadata().getDeletionTimestamp() != null;
+    return new PodState(
+        pod(pod),
+        FromApi.isReady(pod) && !terminating,
+        terminating,
+        isProbed(pod.getSpec()),
+        pod.getStatus() != null
+            && FromApi.orEmpty(pod.getStatus().getConditions()).stream()
+                .anyMatch(it -> "Unschedulable".equals(it.getReason())));
+  }
+
+  /// Init containers count because sidecars are among them.
+  static boolean isProbed(PodSpec spec) {
+    return Stream.concat(
+            FromApi.orEmpty(spec.getInitContainers()).stream(),
+            FromApi.orEmpty(spec.getContainers()).stream())
+        .anyMatch(it -> it.getReadinessProbe() != null || it.getStartupProbe() != null);
   }
 
   private static boolean hasEnded(Pod pod) {

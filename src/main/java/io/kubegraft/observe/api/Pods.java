@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ApiPods;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.PodState;
 import io.kubegraft.problem.Next;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -55,6 +56,10 @@ public final class Pods {
 
   /// The pods on a node, as they are now.
   public List<PodInfo> on(String node) {
+    return statesOn(node).stream().map(PodState::pod).toList();
+  }
+
+  public List<PodState> statesOn(String node) {
     return client
         .pods()
         .inAnyNamespace()
@@ -63,7 +68,7 @@ public final class Pods {
         .getItems()
         .stream()
         .filter(pod -> !TrialPods.isOne(pod))
-        .map(PodReader::pod)
+        .map(PodReader::state)
         .toList();
   }
 

@@ -1,16 +1,139 @@
 package io.kubegraft.observe.api;
 
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.PodState;
+import io.kubegraft.cluster.Workload;
+import io.kubegraft.cluster.WorkloadSurvey;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How many pods of ReplicaSets, StatefulSets and DaemonSets are ready.
+/// Deployments, ReplicaSets, StatefulSets and DaemonSets, and how many of their pods are ready.
 public final class Workloads {
+  private static final long SAMPLE = 20;
+
   private final KubernetesClient client;
 
   Workloads(KubernetesClient client) {
     this.client = client;
+  }
+
+  /// The workload that keeps a number of such pods running. Empty if it is gone, or of a kind whose
+  /// replicas kubegraft can't count.
+  public Optional<Workload> owning(PodInfo pod) {
+    String namespace = pod.namespace();
+    String name = pod.owner().map(PodInfo.Owner::name).orElse("");
+    var apps = client.apps();
+    return switch (pod.owner().map(PodInfo.Owner::kind).orElse("")) {
+      case "StatefulSet" ->
+          Optional.ofNullable(apps.statefulSets().inNamespace(namespace).withName(name).get())
+              .map(WorkloadReader::of);
+      case "DaemonSet" ->
+          Optional.ofNullable(apps.daemonSets().inNamespace(namespace).withName(name).get())
+              .map(WorkloadReader::of);
+      case "ReplicaSet" ->
+          Optional.ofNullable(apps.replicaSets().inNamespace(namespace).withName(name).get())
+              .map(set ->
+                  WorkloadReader.controller(set)
+                      .filter(owner -> owner.getKind().equals("Deployment"))
+                      .map(owner ->
+                          apps.deployments().inNamespace(namespace).withName(owner.getName()).get())
+                      .map(WorkloadReader::of)
+                      .orElseGet(() -> WorkloadReader.of(set, pod.workload())));
+      default -> Optional.empty();
+    };
+  }
+
+  /// The pods of a workload, as they are now. Of a large one, a sample often answers the question.
+  ///
+  /// @param enough whether the sample does
+  public List<PodState> pods(PodInfo any, Workload workload, Predicate<List<PodState>> enough) {
+    var all = client.pods().inNamespace(any.namespace()).withLabelSelector(workload.selector());
+    // Selectors of different workloads may overlap.
+    Predicate<PodState> own = it -> it.pod().workload().equals(any.workload()) && !it.pod().ended();
+    var page = all.list(new ListOptionsBuilder().withLimit(SAMPLE).build());
+    List<PodState> sample = page.getItems().stream().map(PodReader::state).filter(own).toList();
+    boolean whole =
+        page.getMetadata() == null || FromApi.text(page.getMetadata().getContinue()).isEmpty();
+    return whole || enough.test(sample)
+        ? sample
+        : Pages.of(all, PodReader::state).stream().filter(own).toList();
+  }
+
+  /// The pods of cluster DNS, by the label that kubeadm and Kubespray give them.
+  public List<PodState> dnsPods() {
+    return Pages.of(
+        client.pods().inNamespace("kube-system").withLabel("k8s-app", "kube-dns"),
+        PodReader::state);
+  }
+
+  /// Whether any pod, ready or not, is meant to back a Service.
+  ///
+  /// @param service `namespace/name`
+  public boolean hasPods(String service) {
+    String[] name = service.split("/", 2);
+    return Optional.ofNullable(client.services().inNamespace(name[0]).withName(name[1]).get())
+        .map(it -> FromApi.orEmpty(it.getSpec().getSelector()))
+        .filter(selector -> !selector.isEmpty())
+        .map(selector ->
+            Pages.of(client.pods().inNamespace(name[0]).withLabels(selector), PodReader::pod))
+        .orElse(List.of())
+        .stream()
+        .anyMatch(pod -> !pod.ended());
+  }
+
+  /// @param pods whose workloads are wanted
+  public WorkloadSurvey survey(Occupancy occupancy, Collection<PodInfo> pods) {
+    Map<String, PodInfo> examples = new HashMap<>();
+    pods.stream().filter(PodInfo::isReplica).forEach(pod -> examples.put(pod.workload(), pod));
+    if (examples.isEmpty()) {
+      return new WorkloadSurvey(occupancy, Map.of(), Set.of(), Set.of());
+    }
+    Map<String, Workload> found = new HashMap<>();
+    Stream.concat(
+            Pages.of(client.apps().deployments().inAnyNamespace(), it -> WorkloadReader.of(it))
+                .stream(),
+            Pages.of(client.apps().statefulSets().inAnyNamespace(), it -> WorkloadReader.of(it))
+                .stream())
+        .filter(it -> examples.containsKey(it.fullName()))
+        .forEach(it -> found.put(it.fullName(), it));
+    examples.forEach((name, pod) -> found.computeIfAbsent(name, _ -> owning(pod).orElse(null)));
+    return found.values().stream().noneMatch(it -> it.wanted() == 1 && it.allowsSurge())
+        ? new WorkloadSurvey(occupancy, found, Set.of(), Set.of())
+        : new WorkloadSurvey(occupancy, found, autoscaled(), exclusiveClaims());
+  }
+
+  private Set<String> autoscaled() {
+    return Set.copyOf(
+        Pages.of(
+            client.autoscaling().v1().horizontalPodAutoscalers().inAnyNamespace(),
+            it ->
+                it.getMetadata().getNamespace()
+                    + "/"
+                    + it.getSpec().getScaleTargetRef().getName()));
+  }
+
+  private Set<String> exclusiveClaims() {
+    return Pages.of(
+            client.persistentVolumeClaims().inAnyNamespace(),
+            it ->
+                FromApi.orEmpty(it.getSpec().getAccessModes()).stream()
+                        .anyMatch(mode -> mode.endsWith("Many"))
+                    ? ""
+                    : it.getMetadata().getNamespace() + "/" + it.getMetadata().getName())
+        .stream()
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toSet());
   }
 
   /// @param wanted how many its owner asks for now

@@ -14,6 +14,7 @@ import io.kubegraft.plan.reboot.RebootFindings;
 import io.kubegraft.plan.reboot.RebootHosts;
 import io.kubegraft.plan.reboot.RebootPlan;
 import io.kubegraft.plan.reboot.RebootRequest;
+import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.session.Operation;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.Stops;
@@ -57,7 +58,8 @@ public record Reboot(RebootRequest wanted, Stops stops) implements Operation<Reb
                     .filter(_ -> !marks.containsKey(host.name()))
                     .orElseGet(() -> BootProbe.read(host))),
         marks,
-        ownBootId());
+        ownBootId(),
+        SharedSurvey.endpointUse(session.cluster(), state));
   }
 
   private static String ownBootId() {

@@ -24,13 +24,15 @@ final class CertificateRestarts {
     if (items.stream().anyMatch(item -> item.path().equals(has.mounts().get("kube-vip")))) {
       restarts.add("kube-vip");
     }
-    if (items.stream()
-        .map(Item::use)
-        .anyMatch(
-            use -> use == CertificateUse.KUBELET_CLIENT || use == CertificateUse.KUBELET_SERVING)) {
+    if (items.stream().anyMatch(CertificateRestarts::isOfKubelet)) {
       restarts.add(Batch.KUBELET);
     }
     return restarts.stream().distinct().toList();
+  }
+
+  static boolean isOfKubelet(Item item) {
+    return item.use() == CertificateUse.KUBELET_CLIENT
+        || item.use() == CertificateUse.KUBELET_SERVING;
   }
 
   /// What clients feel of these steps where no other server takes over.

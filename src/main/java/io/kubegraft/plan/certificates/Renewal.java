@@ -27,6 +27,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Renews the certificates of a cluster that works: control planes and members of etcd one after
-/// the other, workers side by side.
+/// the other, then workers. The control planes' kubelets restart last.
 public final class Renewal {
   /// @param leaders host names of those whose controller manager or scheduler has the lease
   /// @param published if CAs are to be extended
@@ -58,6 +59,9 @@ public final class Renewal {
   private final StepList steps = new StepList();
   private final RenewalSteps renewing;
   private final Extension extension;
+
+  /// What is renewed on each control plane or member.
+  private final Map<String, List<Item>> ofCore = new LinkedHashMap<>();
 
   /// The latest step on a control plane or member.
   private List<Step> last = List.of();
@@ -127,6 +131,7 @@ public final class Renewal {
     names.forEach(this::name);
     configuration(names);
     hosts.stream().filter(host -> !due.isCore(host)).forEach(host -> worker(host, spread));
+    ofCore.forEach((host, items) -> last = renewing.kubelet(host, items, last));
     strangers();
     CertificateRestarts.alone(steps.all(), state).ifPresent(due::note);
     if (steps.all().isEmpty() && !due.asks()) {
@@ -155,6 +160,7 @@ public final class Renewal {
           Next.kubegraft("status"));
     } else {
       last = renewing.core(host, items, last);
+      ofCore.put(host, items);
     }
   }
 

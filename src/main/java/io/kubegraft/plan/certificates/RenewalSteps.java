@@ -14,12 +14,15 @@ import java.util.stream.Collectors;
 ///
 /// @param through control planes, of which any one tells of leases
 record RenewalSteps(DueCertificates due, StepList steps, List<String> through) {
-  /// The servers' own come first: if they are taken back, no controller was restarted.
+  /// The servers' own come first: if they are taken back, no controller was restarted. The
+  /// kubelet's are left to {@link #kubelet}.
   ///
   /// @return what the next control plane or member waits for
   List<Step> core(String host, List<Item> items, List<Step> after) {
     Map<Boolean, List<Item>> ofControllers =
-        items.stream().collect(Collectors.partitioningBy(item -> item.use().reader().isPresent()));
+        items.stream()
+            .filter(item -> !CertificateRestarts.isOfKubelet(item))
+            .collect(Collectors.partitioningBy(item -> item.use().reader().isPresent()));
     List<Step> last = after;
     for (boolean controllers : List.of(false, true)) {
       Batch batch = due.batch(host, ofControllers.getOrDefault(controllers, List.of()));
@@ -28,6 +31,13 @@ record RenewalSteps(DueCertificates due, StepList steps, List<String> through) {
       }
     }
     return last;
+  }
+
+  /// Of a control plane or member. It has its own step: a kubelet that does not start again must
+  /// not roll back the servers' certificates.
+  List<Step> kubelet(String host, List<Item> items, List<Step> after) {
+    Batch batch = due.batch(host, items.stream().filter(CertificateRestarts::isOfKubelet).toList());
+    return batch.isEmpty() ? after : List.of(add(Phase.KUBELET_CERTIFICATES, host, batch, after));
   }
 
   void worker(String host, List<Item> items, List<Step> after) {

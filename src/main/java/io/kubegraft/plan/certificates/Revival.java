@@ -73,7 +73,8 @@ public final class Revival {
     for (String host : found.hosts().keySet()) {
       HostCertificates has = found.of(host);
       if (!has.isDown(now) && due.isCore(host) && has.serves()) {
-        before = renewing.core(host, due.on(host), before);
+        List<Item> own = due.on(host);
+        before = renewing.kubelet(host, own, renewing.core(host, own, before));
       } else if (!has.isDown(now) && !due.isCore(host)) {
         renewing.worker(host, due.on(host), back);
       }

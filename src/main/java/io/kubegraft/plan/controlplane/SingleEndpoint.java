@@ -18,24 +18,26 @@ public final class SingleEndpoint {
 
   /// What is wrong and what mends it, as the end of a sentence that begins with the endpoint.
   public static Optional<String> trouble(ClusterState state, EndpointUse use) {
+    return node(state, use)
+        .map(node ->
+            ("%s leads only to %s: without that node, workers%s lose the API."
+                    + " `kubegraft endpoint k8s-api.local:%s --local-proxy` changes that; so does"
+                    + " `kubegraft endpoint HOST:PORT` with a load balancer")
+                .formatted(
+                    state.settings().controlPlaneEndpoint().orElseThrow(),
+                    node.name(),
+                    use.kubeProxy().isPresent() ? " and kube-proxy" : "",
+                    state.api().servers().stream().map(ApiServer::port).findFirst().orElse(6443)));
+  }
+
+  /// The control plane without which workers lose the API, if there is one.
+  public static Optional<Node> node(ClusterState state, EndpointUse use) {
     return state
         .settings()
         .controlPlaneEndpoint()
-        .flatMap(endpoint ->
-            behind(HostPort.host(endpoint), use.addresses(), state)
-                .filter(node -> isAsked(node, HostPort.host(endpoint), use, state))
-                .map(node ->
-                    ("%s leads only to %s: without that node, workers%s lose the API."
-                            + " `kubegraft endpoint k8s-api.local:%s --local-proxy` changes that; so does"
-                            + " `kubegraft endpoint HOST:PORT` with a load balancer")
-                        .formatted(
-                            endpoint,
-                            node.name(),
-                            use.kubeProxy().isPresent() ? " and kube-proxy" : "",
-                            state.api().servers().stream()
-                                .map(ApiServer::port)
-                                .findFirst()
-                                .orElse(6443))));
+        .map(HostPort::host)
+        .flatMap(host ->
+            behind(host, use.addresses(), state).filter(node -> isAsked(node, host, use, state)));
   }
 
   /// The one node to which a name or address leads.

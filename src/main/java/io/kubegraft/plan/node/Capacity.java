@@ -100,7 +100,8 @@ public final class Capacity {
         .toList();
   }
 
-  private static boolean isTied(PodInfo pod, ClusterState state, Set<String> leaving) {
+  /// Whether the pod names only nodes that leave.
+  public static boolean isTied(PodInfo pod, ClusterState state, Set<String> leaving) {
     return !pod.nodes().isEmpty()
         && state.nodes().stream()
             .filter(node -> !leaving.contains(node.name()))

@@ -3,11 +3,13 @@ package io.kubegraft.plan.reboot;
 import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.Occupancy;
 import io.kubegraft.cluster.RebootMark;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// What a reboot is planned from. Hosts go by their inventory names.
 ///
@@ -18,4 +20,5 @@ public record RebootFindings(
     List<ApiUse.Webhook> webhooks,
     HostAnswers<BootFacts> hosts,
     Map<String, RebootMark> marks,
-    String ownBootId) {}
+    String ownBootId,
+    Optional<EndpointUse> endpoint) {}

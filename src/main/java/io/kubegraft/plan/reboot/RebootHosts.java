@@ -9,6 +9,7 @@ import io.kubegraft.cluster.Node;
 import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.controlplane.SingleEndpoint;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
@@ -162,6 +163,14 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
     }
     return member(host)
         .filter(_ -> voters - 1 < EtcdState.quorum(voters))
-        .map(_ -> "the API is away while it reboots: etcd has no quorum without it");
+        .map(_ -> "the API is away while it reboots: etcd has no quorum without it")
+        .or(() ->
+            found
+                .endpoint()
+                .filter(use ->
+                    isControlPlane(host)
+                        && SingleEndpoint.node(found.state(), use).equals(node(host)))
+                .flatMap(use -> SingleEndpoint.trouble(found.state(), use))
+                .map(why -> "the workers may become NotReady while it reboots. " + why));
   }
 }

@@ -281,7 +281,7 @@ public final class RebootPlan {
                   pods.isEmpty()
                       ? Disruption.none()
                       : new Disruption.Evicts(PodInfo.workloads(pods), name),
-                  "its pods start elsewhere first",
+                  "its pods are created again on other nodes",
                   last));
     }
     if (wanted.command().isPresent()) {

@@ -36,6 +36,7 @@ public sealed interface Action
         Action.EnableService,
         Action.OwnName,
         Action.AddLocalProxy,
+        Action.Recheck,
         BackupAction,
         RebootAction,
         StoreAction,
@@ -68,6 +69,11 @@ public sealed interface Action
   ///
   /// @param ofSameHost whether that is its own host
   default boolean takesTurn(boolean ofSameHost) {
+    return false;
+  }
+
+  /// Whether it may restart its host's kubelet although its {@link Disruption} does not say so.
+  default boolean restartsKubelet() {
     return false;
   }
 
@@ -677,6 +683,21 @@ public sealed interface Action
       return approve
           ? "approve the kubelet's serving certificate request, if it names only this host"
           : "find the kubelet's serving certificate request, and show how to approve it";
+    }
+  }
+
+  /// The last step of a host on which something was restarted.
+  record Recheck() implements Action {
+    @Override
+    public Handling handling() {
+      return new Handling(
+              "recheck", Handling.Lane.OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST)
+          .usually(0);
+    }
+
+    @Override
+    public String inWords() {
+      return "check that its components, its DaemonSets' pods and cluster DNS are still up";
     }
   }
 }

@@ -102,6 +102,11 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
+    public boolean restartsKubelet() {
+      return servers.containsKey("/etc/kubernetes/kubelet.conf");
+    }
+
+    @Override
     public Handling handling() {
       return new Handling(
           "kubeconfigs", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
@@ -179,6 +184,11 @@ public sealed interface ControlPlaneAction extends Action {
       implements ControlPlaneAction {
     public FollowEndpoint {
       servers = Map.copyOf(servers);
+    }
+
+    @Override
+    public boolean restartsKubelet() {
+      return new Kubeconfigs(servers).restartsKubelet();
     }
 
     @Override

@@ -8,6 +8,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Map;
 
@@ -45,6 +46,17 @@ public sealed interface RemovalAction extends Action {
 
   /// Its pods are evicted, and its volumes detached.
   record Drain(String nodeName, Eviction eviction) implements RemovalAction {
+    /// A budget or a pod that never terminates concerns only its own node.
+    @Override
+    public boolean setsAside(Code failure) {
+      return failure == Code.DRAIN;
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
+    }
+
     @Override
     public Handling handling() {
       return new Handling("drain", DRAINS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);

@@ -42,6 +42,25 @@ public record Step(
     return lane;
   }
 
+  /// What it restarts on its own host, in words; empty if nothing.
+  private String restarts() {
+    return disrupts instanceof Disruption.Restarts(String what, String where) && where.equals(host)
+        ? what
+        : "";
+  }
+
+  public boolean restartsKubelet() {
+    return restarts().contains("kubelet") || action.restartsKubelet();
+  }
+
+  public boolean restartsComponents() {
+    return !restarts().isEmpty() || action.restartsKubelet();
+  }
+
+  public boolean drains() {
+    return action instanceof TurnAction.Drain || action instanceof RemovalAction.Drain;
+  }
+
   public boolean disruptsSomething() {
     return !(disrupts instanceof Disruption.None);
   }

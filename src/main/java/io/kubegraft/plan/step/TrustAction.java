@@ -150,6 +150,11 @@ public sealed interface TrustAction extends Action {
       through = List.copyOf(through);
     }
 
+    @Override
+    public boolean restartsKubelet() {
+      return readers.etcd() || readers.apiServer();
+    }
+
     public Batch batch() {
       return new Batch(items, readers.programs(), worker);
     }
@@ -197,6 +202,11 @@ public sealed interface TrustAction extends Action {
       cas = List.copyOf(cas);
       files = List.copyOf(files);
       through = List.copyOf(through);
+    }
+
+    @Override
+    public boolean restartsKubelet() {
+      return readers.etcd() || readers.apiServer();
     }
 
     @Override

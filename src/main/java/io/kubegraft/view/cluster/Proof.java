@@ -1,5 +1,6 @@
 package io.kubegraft.view.cluster;
 
+import io.kubegraft.cluster.Downtime;
 import io.kubegraft.cluster.Node;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.TurnAction;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 /// @param unread what could not be read after the run, and why
 /// @param now when the nodes were read
 /// @param next what goes on from here, where something is left to do
+/// @param downtime of the applications, if they were measured
 public record Proof(
     Event.RunResult result,
     List<RunLog.Entry> steps,
@@ -32,12 +34,30 @@ public record Proof(
     Optional<ControlPlaneProof> controlPlaneProof,
     List<String> unread,
     Instant now,
-    Next next) {
+    Next next,
+    Optional<Downtime> downtime) {
   public Proof {
     steps = List.copyOf(steps);
     nodes = List.copyOf(nodes);
     newNodes = List.copyOf(newNodes);
     unread = List.copyOf(unread);
+  }
+
+  public Proof(
+      Event.RunResult result,
+      List<RunLog.Entry> steps,
+      List<Node> nodes,
+      Collection<String> newNodes,
+      Optional<ControlPlaneProof> controlPlaneProof,
+      List<String> unread,
+      Instant now,
+      Next next) {
+    this(result, steps, nodes, newNodes, controlPlaneProof, unread, now, next, Optional.empty());
+  }
+
+  public Proof with(Optional<Downtime> measured) {
+    return new Proof(
+        result, steps, nodes, newNodes, controlPlaneProof, unread, now, next, measured);
   }
 
   /// Hosts with steps, in the order people count.

@@ -71,6 +71,7 @@ public final class ProofText {
         .controlPlaneProof()
         .ifPresent(
             controlPlaneProof -> new ControlPlaneProofText(look, page).show(controlPlaneProof));
+    proof.downtime().ifPresent(it -> DowntimeText.table(it, look, page));
     proof.unread().forEach(what -> page.problem(look.red("✘"), "could not be read: " + what));
     boolean few = proof.hosts().size() <= FEW;
     List<String> told =
@@ -294,6 +295,7 @@ public final class ProofText {
     page.fact("Hosts contacted", Names.ranges(result.opened()));
     Disruptions disruptions = Disruptions.of(proof.disruptions());
     page.fact("Restarts", restarts(disruptions, Disruptions.of(proof.perhaps())));
+    proof.downtime().ifPresent(it -> page.fact("Applications", DowntimeText.summary(it)));
     etcd(proof, disruptions).ifPresent(way -> page.fact("etcd", way));
     ControlPlaneProof.snapshot(proof).ifPresent(snapshot -> page.fact("Snapshot", snapshot));
     if (!proof.next().isNone()) {
@@ -409,6 +411,7 @@ public final class ProofText {
     proof
         .controlPlaneProof()
         .ifPresent(controlPlaneProof -> ControlPlaneProofText.json(node, proof, controlPlaneProof));
+    proof.downtime().ifPresent(it -> node.set("applications", DowntimeText.json(it)));
     node.set("unread", Json.array(proof.unread()));
     if (!proof.next().isNone()) {
       node.put("next", proof.next().inWords(operator));

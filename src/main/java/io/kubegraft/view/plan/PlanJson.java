@@ -88,6 +88,17 @@ public final class PlanJson {
                 .put("code", left.code().id())
                 .put("what", left.what())
                 .put("next", left.next().inWords(operator)));
+    if (!plan.impacts().isEmpty()) {
+      ArrayNode impacts = node.putArray("impacts");
+      plan.impacts()
+          .forEach(it ->
+              impacts
+                  .addObject()
+                  .put("kind", it.kind().id())
+                  .put("name", it.name())
+                  .put("outage", it.kind().isOutage())
+                  .put("what", it.what()));
+    }
     node.set("notes", Json.array(plan.notes().stream().map(note -> note.text(operator)).toList()));
     node.set("opens", Json.array(Names.sorted(plan.opens())));
     return node;

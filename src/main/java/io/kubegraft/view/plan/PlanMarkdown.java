@@ -43,6 +43,11 @@ public final class PlanMarkdown {
       line("| --- | --- |");
       PlanText.facts(plan, expected)
           .forEach((name, value) -> line("| " + name + " | " + escaped(value) + " |"));
+      if (!plan.impacts().isEmpty()) {
+        line("");
+        line("**Who will notice**");
+        PlanText.impacts(plan).forEach(impact -> line("- " + escaped(impact)));
+      }
       PlanParts.of(plan).forEach(this::part);
     }
     HostGroup.of(plan.leftOut(), LeftOut::host, left -> left.code() + " " + left.what())

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 ///
 /// @param blocks in the order in which they are done
 /// @param inWaves whether hosts that take turns do so several at once
-record PlanParts(Part part, List<Block> blocks, boolean inWaves) {
+/// @param rolls whether its drains or restarts of kubelets wait for each other
+record PlanParts(Part part, List<Block> blocks, boolean inWaves, boolean rolls) {
   /// So many ways in which one step differs from host to host are told.
   private static final int WAYS = 4;
 
@@ -104,9 +105,19 @@ record PlanParts(Part part, List<Block> blocks, boolean inWaves) {
                 numbered));
       }
       parts.add(
-          new PlanParts(part.getKey(), blocks, phase.inTurn() && sharesTurns(part.getValue())));
+          new PlanParts(
+              part.getKey(),
+              blocks,
+              phase.inTurn() && sharesTurns(part.getValue()),
+              rolls(part.getValue())));
     }
     return parts;
+  }
+
+  private static boolean rolls(List<Step> steps) {
+    List<Step> rolled = steps.stream().filter(it -> it.drains() || it.restartsKubelet()).toList();
+    Set<String> ids = rolled.stream().map(Step::id).collect(Collectors.toSet());
+    return rolled.stream().flatMap(it -> it.after().stream()).anyMatch(ids::contains);
   }
 
   /// Hosts of one wave wait for the same steps.

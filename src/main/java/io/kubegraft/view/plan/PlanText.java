@@ -14,6 +14,7 @@ import io.kubegraft.view.text.HostGroup;
 import io.kubegraft.view.text.Look;
 import io.kubegraft.view.text.Names;
 import io.kubegraft.view.text.Page;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,11 @@ public final class PlanText {
       page.gap();
       facts(plan, expected).forEach(page::fact);
     }
+    if (!plan.impacts().isEmpty()) {
+      page.gap();
+      page.line(look.bold("Who will notice"));
+      impacts(plan).forEach(line -> page.paragraph("  - ", "  - ", line));
+    }
     if (!plan.notes().isEmpty()) {
       page.gap();
       for (Note note : plan.notes()) {
@@ -73,6 +79,16 @@ public final class PlanText {
       }
     }
     return page.text();
+  }
+
+  /// One line for all that are affected in the same way.
+  static List<String> impacts(Plan plan) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    plan.impacts()
+        .forEach(it -> names.computeIfAbsent(it.what(), _ -> new ArrayList<>()).add(it.name()));
+    return names.entrySet().stream()
+        .map(it -> Many.names(it.getValue()) + ": " + it.getKey())
+        .toList();
   }
 
   private void header() {
@@ -152,6 +168,9 @@ public final class PlanText {
     }
     if (!part.part().phase().sideBySide() || part.part().phase().inTurn()) {
       return "one at a time";
+    }
+    if (part.rolls()) {
+      return "one first, then in waves";
     }
     return part.stopsSeveral() ? "control planes one at a time" : "in parallel";
   }

@@ -3,6 +3,7 @@ package io.kubegraft.graft.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.rolling.FakeWorkloads;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.observe.api.Rotations;
@@ -92,6 +93,7 @@ class PodEvictionsTest extends AgainstFakeApi {
   private String evict() {
     return new PodEvictions(
             api,
+            FakeWorkloads.gate(api),
             new RootedHost("plane", folder),
             new TrustAction.RestartPods(Optional.empty(), "", new Eviction(false, false, 60)))
         .act((_, _, _) -> {});

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.kubegraft.graft.rolling.FakeWorkloads;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.api.Attachments;
 import io.kubegraft.observe.api.FakeApi;
+import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.RemovalAction.Drain;
 import io.kubegraft.problem.Operator;
@@ -195,6 +197,32 @@ class DrainNodeTest {
     assertThat(failed.next().inWords(Operator.unknown())).contains("--offline");
   }
 
+  @Test
+  void aNodeDoesNotLeaveWhileAnEvictedPodHasNoReadyReplacement() {
+    new FakeWorkloads(api)
+        .deployment("shop", 1)
+        .pod("shop", "a", "node6", true)
+        .pod("shop", "b", "node5", false);
+
+    StepException failed =
+        catchThrowableOfType(StepException.class, () -> drain(1).act((_, _, _) -> {}));
+
+    assertThat(failed).hasMessageContaining("no ready replacement: default/shop");
+    assertThat(failed.next().inWords(Operator.unknown()))
+        .contains("uncordon node6", "--accept-downtime default/shop");
+  }
+
+  @Test
+  void aReplicaThatHasNoPlaceWithOneNodeLessIsNotWaitedFor() {
+    new FakeWorkloads(api)
+        .deployment("shop", 2)
+        .pod("shop", "a", "node6", true)
+        .pod("shop", "b", "node5", true)
+        .unschedulable("shop", "c");
+
+    assertThat(drain(1).act((_, _, _) -> {})).isEqualTo("1 pod evicted");
+  }
+
   /// The fake deletes what is evicted; the API keeps a pod that is ending.
   private static StepException failedDrain() {
     api.refusing(call ->
@@ -242,6 +270,10 @@ class DrainNodeTest {
   }
 
   private static DrainNode drain(int seconds) {
-    return new DrainNode(api.api().pods(), new Drain("node6", new Eviction(false, false, seconds)));
+    KubeApi client = api.api();
+    return new DrainNode(
+        client,
+        FakeWorkloads.gate(client),
+        new Drain("node6", new Eviction(false, false, seconds)));
   }
 }

@@ -44,8 +44,10 @@ class KubeletUpgradeTest extends AgainstFakeApi {
         case $1 in
           cat) printf '[Service]\\nExecStart=/usr/local/bin/kubelet \\\\\\n  $KUBELET_ARGS\\n' ;;
           restart) echo "$2" >>/run/restarted ;;
-        esac
-        """);
+        """
+            + RootedHost.MAIN_PID
+            + " esac");
+    host.service("kubelet", 700, 60);
     host.tool("journalctl", "echo unknown flag");
     host.tool("kubelet", "echo old");
     host.tool("kubeadm", "echo old");
@@ -160,13 +162,25 @@ class KubeletUpgradeTest extends AgainstFakeApi {
           cat) echo ExecStart=/usr/local/bin/kubelet ;;
           reset-failed) rm -f /run/failed ;;
           restart) [ ! -e /run/failed ] && grep -q old /usr/local/bin/kubelet || { : >/run/failed; exit 1; } ;;
-        esac
-        """);
+        """
+            + RootedHost.MAIN_PID
+            + " esac");
     host.tool("journalctl", "exit 1");
 
     assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
         .hasMessageContainingAll(
             "kubelet.service did not start", "kubelet v1.35.4 runs there again", "can't be read");
+  }
+
+  @Test
+  void aNewKubeletThatReportsReadyButDoesNotStayUpIsRolledBack() {
+    runs("v1.36.3");
+    host.service("kubelet", 701, 2);
+
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
+        .hasMessageContaining("kubelet has not stayed up for 5 s");
+
+    assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
   }
 
   @Test

@@ -2,9 +2,11 @@ package io.kubegraft.graft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kubegraft.cluster.Node;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.rolling.FakeWorkloads;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.AgainstFakeApi;
@@ -14,11 +16,13 @@ import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Operator;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,12 +53,13 @@ class TurnCordonTest extends AgainstFakeApi {
   }
 
   private static TurnCordon cordon() {
-    return new TurnCordon(api, new TurnAction.Cordon("node4", "v1.36.3"));
+    return new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node4", "v1.36.3"));
   }
 
   @Test
   void aNodeThatFailsItsTrialStaysCordoned() {
-    new TurnCordon(api, new TurnAction.Cordon("node4", "v1.36.3")).act((_, _, _) -> {});
+    new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node4", "v1.36.3"))
+        .act((_, _, _) -> {});
     TurnUncordon step =
         uncordon((stays, _) -> {
           throw new StepException(Code.TRIAL, stays, Next.none());
@@ -71,6 +76,7 @@ class TurnCordonTest extends AgainstFakeApi {
   private TurnUncordon uncordon(TrialGate trial) {
     return new TurnUncordon(
         api,
+        FakeWorkloads.gate(api),
         new RootedHost("k8s-node4", folder),
         new TurnAction.Uncordon("node4", "v1.36.3", List.of(), List.of(), NodeTrial.SKIPPED),
         trial);
@@ -123,12 +129,15 @@ class TurnCordonTest extends AgainstFakeApi {
            "ownerReferences": [{"kind": "ReplicaSet", "name": "web-5d", "controller": true}]},
          "spec": {"nodeName": "node4"}}
         """);
-    new TurnDrain(api, new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1)))
+    new TurnDrain(
+            api,
+            FakeWorkloads.gate(api),
+            new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1)))
         .act((_, _, _) -> {});
   }
 
   private static void giveBack() {
-    new DrainedWorkloads(api, "node4", Duration.ZERO).endTurn((_, _, _) -> {});
+    new DrainedWorkloads(api, "node4", Set.of(), Duration.ZERO).endTurn((_, _, _) -> {});
   }
 
   @Test
@@ -195,7 +204,8 @@ class TurnCordonTest extends AgainstFakeApi {
     fake.put(
         "/api/v1/nodes/node5",
         fake.get("/api/v1/nodes/node4").toString().replace("node4", "node5"));
-    new TurnCordon(api, new TurnAction.Cordon("node5", "v1.36.3")).act((_, _, _) -> {});
+    new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node5", "v1.36.3"))
+        .act((_, _, _) -> {});
     web(2, 2);
     cordon().act((_, _, _) -> {});
     drainWeb();
@@ -204,7 +214,7 @@ class TurnCordonTest extends AgainstFakeApi {
     giveBack();
 
     assertThatThrownBy(() ->
-            new TurnCordon(api, new TurnAction.Cordon("node6", "v1.36.3"))
+            new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node6", "v1.36.3"))
                 .act((waiting, _, _) -> {
                   throw new IllegalStateException(waiting);
                 }))
@@ -224,6 +234,41 @@ class TurnCordonTest extends AgainstFakeApi {
     uncordon().act((_, _, _) -> {});
 
     assertThat(live().unschedulable()).isTrue();
+    assertThat(uncordon().check()).isTrue();
+  }
+
+  @Test
+  void theLastReadyPodStopsTheRunAndItsNodeTakesPodsAgain() {
+    FakeWorkloads shop = new FakeWorkloads(fake).deployment("shop", 2);
+    shop.pod("shop", "a", "node4", true).pod("shop", "b", "node4", true);
+    cordon().act((_, _, _) -> {});
+    TurnAction.Drain drain =
+        new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1));
+
+    StepException failure =
+        catchThrowableOfType(
+            StepException.class,
+            () -> new TurnDrain(api, FakeWorkloads.gate(api), drain).act((_, _, _) -> {}));
+
+    assertThat(shop.left()).containsExactly("shop-5d-b");
+    assertThat(failure)
+        .hasMessageContaining("Deployment default/shop has no ready pod that could take over");
+    assertThat(failure.next().inWords(Operator.unknown()))
+        .contains("--accept-downtime default/shop");
+    assertThat(drain.setsAside(failure.code())).isFalse();
+    assertThat(live().unschedulable()).isFalse();
+  }
+
+  @Test
+  void aWorkloadWhoseDowntimeIsAcceptedIsNotWaitedFor() {
+    web(2, 2);
+    cordon().act((_, _, _) -> {});
+    drainWeb();
+    web(0, 2);
+
+    new DrainedWorkloads(api, "node4", Set.of("default/web"), Duration.ZERO)
+        .endTurn((_, _, _) -> {});
+
     assertThat(uncordon().check()).isTrue();
   }
 }

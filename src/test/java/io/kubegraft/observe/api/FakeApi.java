@@ -372,6 +372,8 @@ public final class FakeApi implements AutoCloseable {
             "deployments",
             "statefulsets",
             "persistentvolumes",
+            "persistentvolumeclaims",
+            "horizontalpodautoscalers",
             "events",
             "certificatesigningrequests",
             "validatingwebhookconfigurations",

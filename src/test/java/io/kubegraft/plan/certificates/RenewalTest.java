@@ -189,8 +189,17 @@ class RenewalTest {
   void kubeVipIsRestartedForTheAdminConfThatItHasAndAnotherPodIsNamed() {
     found.on(TWO).mounts = Map.of("kube-vip", "/pki/admin", "ours", "/pki/admin");
 
-    assertThat(batch(all(), "renew/" + TWO).restarts()).containsExactly("kube-vip", "kubelet");
+    assertThat(batch(all(), "renew/" + TWO).restarts()).containsExactly("kube-vip");
     assertThat(all().notes()).anyMatch(note -> note.sentence().contains("static pod ours"));
+  }
+
+  @Test
+  void aControlPlanesKubeletRestartsLastAndWithNoServersCertificate() {
+    List<Step> steps = all().steps();
+
+    assertThat(steps.stream().filter(Step::restartsKubelet).map(Step::host)).containsExactly(WORKER, TWO, ONE);
+    assertThat(steps.getLast().restartsKubelet()).isTrue();
+    assertThat(batch(all(), steps.getLast().id()).items()).allMatch(CertificateRestarts::isOfKubelet);
   }
 
   @Test
