@@ -156,11 +156,14 @@ class HouseTest {
           entry("plan.certificates", OF_PLANNERS),
           entry("plan.upgrade", OF_PLANNERS),
           entry("plan.recovery", OF_PLANNERS),
-          entry("plan.backup", OF_PLANNERS),
+          entry(
+              "plan.backup",
+              Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.rolling"))
+                  .collect(Collectors.toSet())),
           entry("plan.store", OF_PLANNERS),
           entry("plan.reboot", OF_PLANNERS),
           entry("operation.backup", Set.of("operation.certificates")),
-          entry("operation.defrag", Set.of()),
+          entry("operation.defrag", Set.of("operation.certificates")),
           entry("operation.reboot", Set.of()),
           entry("graft.reboot", Set.of("graft.step")),
           entry(

@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.AgreedPlan;
+import io.kubegraft.session.Change;
 import io.kubegraft.session.CommandWords;
 import io.kubegraft.session.InputException;
 import io.kubegraft.session.InventoryCommand;
@@ -70,7 +71,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
   public Integer call() {
     Path from = file;
     if (from == null) {
-      return cluster.request().carryOut(output, run, this, Optional.empty());
+      return new Change(output, run, this, Optional.empty()).carryOut(cluster::request);
     }
     ParseResult parsed = spec.commandLine().getParseResult();
     PlanFile plan = new PlanFile(from);
@@ -88,7 +89,8 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
             .stream()
             .map(CommandWords::shown)
             .collect(Collectors.joining(" ", "kubegraft ", ""));
-    return command.carryOut(new AgreedPlan(plan, kept, typed), output, run, this);
+    return new Change(output, run, this, Optional.of(new AgreedPlan(plan, kept, typed)))
+        .carryOut(command::request);
   }
 
   /// The command that made a saved plan, ready to make it again.

@@ -11,6 +11,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Request;
 import io.kubegraft.view.cluster.BackupText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;

@@ -2,19 +2,12 @@ package io.kubegraft.cli;
 
 import io.kubegraft.cluster.HostCertificate;
 import io.kubegraft.cluster.Reported;
-import io.kubegraft.inventory.Inventory;
-import io.kubegraft.operation.certificates.CertificateHosts;
 import io.kubegraft.operation.certificates.Renew;
-import io.kubegraft.operation.certificates.Revive;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.InputException;
-import io.kubegraft.session.InventoryCommand;
-import io.kubegraft.session.OfflineRun;
-import io.kubegraft.session.OutputFormat;
-import io.kubegraft.session.RunSettings;
+import io.kubegraft.session.Request;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -162,28 +154,6 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Integer call() {
     CertsCommand.refuseOptionsBefore(spec);
-    doing.check();
-    return ifDown(output, revive -> doing.carryOut(revive, output, run, spec))
-        .orElseGet(() -> doing.carryOut(output, run, this, spec));
-  }
-
-  @Override
-  public int carryOut(
-      AgreedPlan saved, OutputFormat shown, RunSettings settings, InventoryCommand applying) {
-    return ifDown(shown, revive -> revive.carryOut(settings, Optional.of(saved)))
-        .orElseGet(() -> PlanningCommand.super.carryOut(saved, shown, settings, applying));
-  }
-
-  /// @return the exit code, if the cluster is down for its certificates
-  private Optional<Integer> ifDown(OutputFormat shown, Function<Revive, Integer> reviving) {
-    RenewalRequest wanted = wanted();
-    Inventory inventory = sources.read();
-    try (CertificateHosts hosts = CertificateHosts.of(inventory, ssh)) {
-      return Optional.of(
-              new Revive(
-                  hosts, wanted, new OfflineRun(inventory, ssh, shown, operator(), operator())))
-          .filter(_ -> hosts.needRevival())
-          .map(reviving);
-    }
+    return doing.carryOut(output, run, this, spec);
   }
 }

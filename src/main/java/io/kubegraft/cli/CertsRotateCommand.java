@@ -4,6 +4,7 @@ import io.kubegraft.cluster.Rotated;
 import io.kubegraft.operation.certificates.Rotate;
 import io.kubegraft.plan.certificates.RotationRequest;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.Request;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -70,6 +71,12 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
           "Let rounds end without these workers. With another CA they are locked out, until a later run with --finish mends them.")
   private List<String> without = new ArrayList<>();
 
+  @Option(
+      names = "--accept-old-pods",
+      description =
+          "With ca --finish: continue although pods that were not restarted may lose the API.")
+  private boolean acceptOldPods;
+
   @Mixin private DrainOptions pods = new DrainOptions();
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
@@ -86,7 +93,8 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     RotationRequest wanted =
-        new RotationRequest(what, back, finish, Set.copyOf(without), pods.eviction());
+        new RotationRequest(
+            what, back, finish, Set.copyOf(without), pods.eviction(), acceptOldPods);
     return new Request(sources.read(), ssh, pods.policy(), new Rotate(wanted));
   }
 

@@ -4,6 +4,7 @@ import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.grow.Grow;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.Request;
 import io.kubegraft.session.Session;
 import java.util.List;
 import java.util.Optional;
@@ -59,9 +60,9 @@ final class ClusterOptions {
     return Session.look(inventory.read(), ssh);
   }
 
-  PlanningCommand.Request request() {
+  Request request() {
     Inventory read = inventory.read();
-    return new PlanningCommand.Request(
+    return new Request(
         read,
         ssh,
         downtime.policy(),

@@ -65,6 +65,8 @@ final class CommandLineText {
                             SourceOptions.class,
                             SshOptions.class,
                             OutputOptions.class,
+                            CommonRunOptions.class,
+                            ConfirmOptions.class,
                             RunOptions.class,
                             GrowingOptions.class,
                             PlanOrDoOptions.class,

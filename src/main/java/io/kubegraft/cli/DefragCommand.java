@@ -1,10 +1,8 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.operation.defrag.Defragment;
-import io.kubegraft.operation.defrag.FullOutage;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.DownException;
-import io.kubegraft.session.OfflineRun;
+import io.kubegraft.session.Request;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -58,15 +56,6 @@ final class DefragCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Integer call() {
-    try {
-      return doing.carryOut(output, run, this, spec);
-    } catch (DownException down) {
-      if (!down.outage().etcd().isFull()) {
-        throw down;
-      }
-      FullOutage outage =
-          new FullOutage(down, new OfflineRun(sources.read(), ssh, output, operator(), operator()));
-      return doing.planOnly() ? doing.exitCode(outage.plan()) : outage.carryOut(run);
-    }
+    return doing.carryOut(output, run, this, spec);
   }
 }

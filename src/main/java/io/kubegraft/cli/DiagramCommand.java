@@ -3,14 +3,16 @@ package io.kubegraft.cli;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.DownException;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.InventoryCommand;
-import io.kubegraft.session.Planned;
 import io.kubegraft.session.RefusedException;
+import io.kubegraft.session.Request;
 import io.kubegraft.session.Session;
+import io.kubegraft.session.Target;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -69,15 +71,14 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
     }
   }
 
-  private Integer beforeAndAfter(PlanningCommand.Request request) {
-    try (Session session = request.open(() -> {})) {
-      return beforeAndAfter(session, request.plan(session));
+  private Integer beforeAndAfter(Request request) {
+    try (Target target = request.open(() -> {})) {
+      return beforeAndAfter(target);
     }
   }
 
-  private Integer beforeAndAfter(Session session, Planned made) {
-
-    Plan plan = made.plan();
+  private Integer beforeAndAfter(Target target) {
+    Plan plan = target.plan().plan();
     if (!plan.refusals().isEmpty()) {
       throw new RefusedException(
           plan.refusals().getFirst().code(),
@@ -85,13 +86,21 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
               + plan.refusals().stream().map(Refusal::what).collect(Collectors.joining("\n")),
           Next.plan());
     }
-    Diagram now = session.diagram(made.state());
+    Diagram now =
+        target
+            .diagram()
+            .orElseThrow(() ->
+                new RefusedException(
+                    Code.INPUT,
+                    "the cluster is down, so this plan can't be drawn",
+                    Next.kubegraft("status")))
+            .get();
     if (plan.nothingToDo()) {
       System.err.println("Note: there is nothing to do: the cluster is as the inventory says");
       output.write(operator(), now);
       return ExitCode.OK;
     }
-    output.write(operator(), now, now.after(session.spec(), plan));
+    output.write(operator(), now, now.after(target.hosts().spec(), plan));
     return plan.leftOut().isEmpty() ? ExitCode.OK : ExitCode.PARTIAL;
   }
 }

@@ -5,6 +5,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Request;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;

@@ -5,8 +5,9 @@ import io.kubegraft.problem.Operator;
 import io.kubegraft.session.Forecasts;
 import io.kubegraft.session.OutputFormat;
 import io.kubegraft.session.Planned;
+import io.kubegraft.session.Request;
 import io.kubegraft.session.Results;
-import io.kubegraft.session.Session;
+import io.kubegraft.session.Target;
 import io.kubegraft.view.plan.Expected;
 import io.kubegraft.view.plan.PlanJson;
 import io.kubegraft.view.plan.PlanMarkdown;
@@ -84,14 +85,13 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Integer call() {
-    Request request = request();
-    try (Session session = request.open(saving::check)) {
-      Planned planned = request.plan(session);
+    try (Target target = request().open(saving::check)) {
+      Planned planned = target.plan();
       Plan plan = planned.plan();
       OutputFormat.print(rendered(plan, Forecasts.expected(plan, Forecasts.past())));
       saving.save(
           planned.plan(),
-          planned.state().settings().caFingerprint(),
+          planned.cluster(),
           spec,
           format == Views.PlanFormat.TEXT ? System.out : System.err);
       return Results.exitCode(plan, detailedExitCode);

@@ -7,6 +7,7 @@ import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Request;
 import io.kubegraft.session.Stops;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,9 @@ package io.kubegraft.cli;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.recover.Recover;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Operator;
-import io.kubegraft.session.InventoryCommand;
-import io.kubegraft.session.OfflineRun;
-import io.kubegraft.session.Results;
+import io.kubegraft.session.Request;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -44,26 +43,13 @@ import picocli.CommandLine.Spec;
       "  # In a pipeline: etcd will live on k8s-node2, all others are off for good",
       "  kubegraft recover -i inventory.ini --confirm k8s-node2"
     })
-final class RecoverCommand implements Callable<Integer>, InventoryCommand {
+final class RecoverCommand implements Callable<Integer>, PlanningCommand {
   @Mixin private SourceOptions sources = new SourceOptions();
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private OutputOptions output = new OutputOptions();
 
-  @Option(names = "--plan", description = "Show what is left and the plan, and exit.")
-  private boolean planOnly;
-
-  @Option(
-      names = "--detailed-exitcode",
-      description = "With --plan: exit with 2 if there is a way.")
-  private boolean detailed;
-
-  @Option(
-      names = "--confirm",
-      paramLabel = "HOST",
-      description =
-          "Don't ask. HOST is the host on which etcd will live, as --plan shows it. There is no"
-              + " --yes here.")
-  private Optional<String> confirmed = Optional.empty();
+  @Mixin private ConfirmOptions run = new ConfirmOptions();
+  @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
 
   @Option(
       names = "--backup",
@@ -78,21 +64,25 @@ final class RecoverCommand implements Callable<Integer>, InventoryCommand {
 
   @Override
   public Operator operator() {
-    return sources
-        .operator(ssh, Optional.empty())
-        .changingBy(CommandLineText.planned(spec, "--plan", "--detailed-exitcode", "--confirm"));
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
+  }
+
+  @Override
+  public Request request() {
+    Inventory inventory = sources.read();
+    Optional<BackupKey> key = backup.map(keys::toOpen);
+    return new Request(
+        inventory,
+        ssh,
+        WorkloadPolicy.DEFAULT,
+        new Recover(
+            backup.map(file -> rotated.fit(file, key.orElseThrow())),
+            key,
+            sources.operator(ssh, Optional.empty())));
   }
 
   @Override
   public Integer call() {
-    Inventory inventory = sources.read();
-    Optional<BackupKey> key = backup.map(keys::toOpen);
-    Recover recover =
-        new Recover(
-            new OfflineRun(
-                inventory, ssh, output, operator(), sources.operator(ssh, Optional.empty())),
-            backup.map(file -> rotated.fit(file, key.orElseThrow())),
-            key);
-    return planOnly ? Results.exitCode(recover.plan(), detailed) : recover.carryOut(confirmed);
+    return doing.carryOut(output, run, this, spec);
   }
 }

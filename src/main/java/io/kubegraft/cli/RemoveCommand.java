@@ -3,6 +3,7 @@ package io.kubegraft.cli;
 import io.kubegraft.operation.remove.Remove;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.session.Request;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

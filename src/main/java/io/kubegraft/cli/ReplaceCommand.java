@@ -10,6 +10,7 @@ import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Request;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,16 +4,14 @@ import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.backup.Restore;
-import io.kubegraft.operation.certificates.CertificateHosts;
 import io.kubegraft.plan.backup.BackupPlan;
 import io.kubegraft.plan.backup.RestoreRequest;
 import io.kubegraft.plan.etcd.BackupFit;
+import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
-import io.kubegraft.session.InventoryCommand;
-import io.kubegraft.session.OfflineRun;
-import io.kubegraft.session.Results;
+import io.kubegraft.session.Request;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,24 +48,12 @@ import picocli.CommandLine.Spec;
       "  # Do it, also after an interrupted run",
       "  kubegraft restore backups/FILE.tar.gpg -i inventory.ini"
     })
-final class RestoreCommand implements Callable<Integer>, InventoryCommand {
+final class RestoreCommand implements Callable<Integer>, PlanningCommand {
   @Parameters(paramLabel = "FILE", description = "A file of `kubegraft backup`.")
   private Path file = Path.of("");
 
-  @Option(names = "--plan", description = "Show the plan and exit. Changes nothing.")
-  private boolean planOnly;
-
-  @Option(
-      names = "--detailed-exitcode",
-      description = "With --plan: exit with 2 if it can be restored.")
-  private boolean detailed;
-
-  @Option(
-      names = "--confirm",
-      paramLabel = "CLUSTER",
-      description =
-          "Don't ask. CLUSTER is the cluster's name, as --plan shows it. There is no --yes here.")
-  private Optional<String> confirmed = Optional.empty();
+  @Mixin private ConfirmOptions run = new ConfirmOptions();
+  @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
 
   @Option(
       names = "--into",
@@ -89,28 +75,29 @@ final class RestoreCommand implements Callable<Integer>, InventoryCommand {
 
   @Override
   public Operator operator() {
-    return sources
-        .operator(ssh, Optional.empty())
-        .changingBy(CommandLineText.planned(spec, "--plan", "--detailed-exitcode", "--confirm"));
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
+  }
+
+  @Override
+  public Request request() {
+    Inventory inventory = sources.read();
+    BackupKey key = keys.toOpen(file);
+    return new Request(
+        inventory,
+        ssh,
+        WorkloadPolicy.DEFAULT,
+        new Restore(
+            wanted(rotated.fit(file, key)),
+            key,
+            run.yes(),
+            undo ->
+                Next.kubegraft("restore " + Shell.word(undo) + keys.words())
+                    .as("only to undo this restore")));
   }
 
   @Override
   public Integer call() {
-    Inventory inventory = sources.read();
-    BackupKey key = keys.toOpen(file);
-    RestoreRequest wanted = wanted(rotated.fit(file, key));
-    try (CertificateHosts hosts = CertificateHosts.of(inventory, ssh)) {
-      Restore restore =
-          new Restore(
-              hosts, wanted, key, new OfflineRun(inventory, ssh, output, operator(), operator()));
-      return planOnly
-          ? Results.exitCode(restore.plan(), detailed)
-          : restore.carryOut(
-              confirmed,
-              undo ->
-                  Next.kubegraft("restore " + Shell.word(undo) + keys.words())
-                      .as("only to undo this restore"));
-    }
+    return doing.carryOut(output, run, this, spec);
   }
 
   private RestoreRequest wanted(BackupFit fit) {

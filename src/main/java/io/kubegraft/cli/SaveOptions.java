@@ -33,6 +33,10 @@ final class SaveOptions {
     return Optional.ofNullable(file).map(PlanFile::new);
   }
 
+  boolean isWanted() {
+    return file != null;
+  }
+
   /// Of a command that doesn't only plan.
   ///
   /// @param option without which nothing is only planned

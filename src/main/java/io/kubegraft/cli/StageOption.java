@@ -2,8 +2,8 @@ package io.kubegraft.cli;
 
 import io.kubegraft.operation.stage.Stage;
 import io.kubegraft.problem.Next;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.InventoryCommand;
-import io.kubegraft.session.Operation;
 import picocli.CommandLine.Option;
 
 /// `--stage`, for every command that brings programs to hosts.
@@ -18,7 +18,7 @@ final class StageOption {
     return wanted;
   }
 
-  Operation<?> of(Operation<?> whole, InventoryCommand command) {
+  ClusterOperation<?> of(ClusterOperation<?> whole, InventoryCommand command) {
     if (!wanted) {
       return whole;
     }

@@ -10,6 +10,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.Request;
 import io.kubegraft.session.Stops;
 import io.kubegraft.view.plan.PlanSummary;
 import java.util.List;

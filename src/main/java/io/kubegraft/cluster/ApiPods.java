@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The pods that ask the API, and must restart: most such programs read the CA only once, and some
 /// their token, too.
@@ -35,7 +37,8 @@ public record ApiPods(
       List<String> closedBudgets) {}
 
   /// Left is a pod that is not ready; one whose StatefulSet has such a pod, because a quorum may
-  /// need it; and one of a Job or an operator, because nothing says when its successor serves.
+  /// need it; the last ready one beside such a pod, because its successor may fail alike; and one
+  /// of a Job or an operator, because nothing says when its successor serves.
   public static ApiPods of(List<Seen> all) {
     // A successor that is not ready yet is waited for, also by a run that continues.
     Set<String> degraded =
@@ -43,18 +46,43 @@ public record ApiPods(
             .filter(it -> it.ending() || (it.old() && !it.ready()))
             .flatMap(it -> statefulSet(it.pod()).stream())
             .collect(Collectors.toSet());
+    Map<String, Long> ready =
+        all.stream()
+            .filter(it -> it.ready() && !it.ending())
+            .collect(Collectors.groupingBy(it -> it.pod().workload(), Collectors.counting()));
+    Set<String> lastReady =
+        all.stream()
+            .filter(it -> it.pod().isReplica() && it.old() && !it.ready() && !it.ending())
+            .map(it -> it.pod().workload())
+            .filter(workload -> ready.getOrDefault(workload, 0L) == 1)
+            .collect(Collectors.toSet());
     Map<Boolean, List<Seen>> due =
         all.stream()
             .filter(it -> it.old() && !it.ending())
             .collect(
-                Collectors.partitioningBy(
-                    it -> it.ready() && !it.byHand() && mayGo(it.pod(), degraded)));
+                Collectors.partitioningBy(it ->
+                    it.ready()
+                        && !it.byHand()
+                        && mayGo(it.pod(), degraded)
+                        && !lastReady.contains(it.pod().workload())));
     List<Seen> evictable = due.getOrDefault(true, List.of());
     return new ApiPods(
         evictable.stream().map(Seen::pod).toList(),
         all.stream().filter(Seen::ofNetwork).map(it -> it.pod().id()).collect(Collectors.toSet()),
         due.getOrDefault(false, List.of()).stream().map(Seen::pod).toList(),
         evictable.stream().flatMap(it -> it.closedBudgets().stream()).distinct().sorted().toList());
+  }
+
+  /// Leaves pods with emptyDir volumes to the operator, who can restart their containers instead.
+  ///
+  /// @param deleted whether the operator allows their data to be deleted
+  public ApiPods withScratch(boolean deleted) {
+    Predicate<PodInfo> goes = pod -> deleted || pod.scratch().isEmpty();
+    return new ApiPods(
+        evictable.stream().filter(goes).toList(),
+        ofNetwork,
+        Stream.concat(left.stream(), evictable.stream().filter(goes.negate())).toList(),
+        closedBudgets);
   }
 
   /// The evictable ones; each group is done before the next begins. After a CA has expired, no pod

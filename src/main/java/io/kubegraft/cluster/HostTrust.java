@@ -23,6 +23,12 @@ public record HostTrust(
     Map<Rotated, String> obstacles,
     Map<String, String> requested) {
 
+  /// Among the marks while Kubespray's k8s-certs-renew.timer is active.
+  public static final String TIMER_ACTIVE = "renewal-timer.active";
+
+  /// The mark of a host on which a rotation has stopped that timer.
+  public static final String TIMER_SUSPENDED = "renewal-timer.suspended";
+
   /// A file of CAs, or a cluster in a kubeconfig.
   ///
   /// @param encoded its PEM text in base64

@@ -63,6 +63,11 @@ public record StoredKeys(SortedMap<String, Revisions> all) {
     return Reported.line(key.substring(prefix(key).orElse("").length()));
   }
 
+  /// The revision that created a key. An object that was deleted and created again has another one.
+  public Optional<Long> created(String key) {
+    return Optional.ofNullable(all.get(key)).map(Revisions::created);
+  }
+
   public List<String> of(String kind) {
     return all.keySet().stream().filter(key -> kind(key).equals(kind)).toList();
   }

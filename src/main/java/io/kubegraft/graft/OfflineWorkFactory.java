@@ -60,6 +60,8 @@ public final class OfflineWorkFactory {
           Work.of(progress -> member.send(send, key.orElseThrow(), progress));
       case BackupAction.Stage stage -> Work.of(progress -> member.stage(stage, progress));
       case BackupAction.Stop stop -> Work.of(_ -> new ControlPlanePause(host).stop(stop));
+      case BackupAction.StopPods pods ->
+          Work.of(progress -> NodeRestart.stopPods(host, pods, progress));
       case BackupAction.Swap swap -> Work.of(_ -> member.swap(swap));
       case BackupAction.Start _ -> Work.of(_ -> member.start());
       case BackupAction.Settle settle -> Work.of(progress -> member.settle(settle, progress));

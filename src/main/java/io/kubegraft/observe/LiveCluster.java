@@ -153,7 +153,7 @@ public final class LiveCluster implements AutoCloseable {
           EtcdApi.through(host, etcdTls, endpoints, gateways, timeouts.asking()),
           etcdTls,
           gateways,
-          new Opened(endpoints, etcdHttp, timeouts),
+          new Opened(port, endpoints, etcdHttp, timeouts),
           Map.of());
     } catch (RuntimeException e) {
       tunnel.close();
@@ -162,7 +162,7 @@ public final class LiveCluster implements AutoCloseable {
   }
 
   /// What it was opened with.
-  private record Opened(List<String> endpoints, String etcdHttp, Timeouts timeouts) {}
+  private record Opened(int port, List<String> endpoints, String etcdHttp, Timeouts timeouts) {}
 
   /// The same, now that its API server has answered.
   ///
@@ -272,6 +272,11 @@ public final class LiveCluster implements AutoCloseable {
   /// Every API server and etcd member by itself, through the coordinator.
   public ServerProbes probes() {
     return new ServerProbes(coordinator, KubeApi.tls(kubeconfig), etcdTls, gateways);
+  }
+
+  /// The EndpointSlices, through the coordinator's own API server.
+  public EndpointFeed ownEndpoints(ServerProbes probes) {
+    return probes.endpoints("127.0.0.1", opened.port());
   }
 
   /// Everything that the API and etcd tell; no host is looked at.

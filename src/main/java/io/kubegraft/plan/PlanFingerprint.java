@@ -1,6 +1,7 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import java.util.List;
@@ -61,6 +62,14 @@ public record PlanFingerprint(List<Item> steps, List<String> refused, List<Out> 
       case Action.Prepare prepare -> prepare.mends();
       // Other nodes may come and go before a saved plan is applied.
       case RemovalAction.CleanHost clean -> List.of(clean.nodeName(), clean.caFingerprint());
+      // These have the time at which the plan was made.
+      case BackupAction.Stage stage ->
+          List.of(stage.mark().backup(), stage.mark().peers(), stage.bump(), stage.kept());
+      case BackupAction.Swap _ -> List.of();
+      // Pods come and go all the time.
+      case BackupAction.StopPods _ -> List.of();
+      case BackupAction.Take take when take.stamp().isPresent() ->
+          List.of(take.hosts(), take.folder(), take.series());
       default -> action;
     };
   }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.kubegraft.cluster.RunAtWork;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -44,6 +45,7 @@ public final class ClusterLock implements RunLock {
 
   private static final String NAMESPACE = "kube-system";
   private static final String NAME = "kubegraft";
+  private static final String TAKEN_OVER = "another run has taken over the cluster's lock: ";
   private static final String PROCESS = "kubegraft.io/process";
   private static final System.Logger LOG = System.getLogger(ClusterLock.class.getName());
 
@@ -108,6 +110,25 @@ public final class ClusterLock implements RunLock {
     ClusterLock lock = acquire(store(api), time(api), holder, over);
     lock.renewer.start();
     return lock;
+  }
+
+  /// The same lock in a file of a host, for a run that may have no API.
+  public static ClusterLock acquire(Host host, String holder, Optional<Holder> over) {
+    HostLeaseStore store = new HostLeaseStore(host);
+    ClusterLock lock = acquire(store, new Time(store.clock(), System::nanoTime), holder, over);
+    lock.renewer.start();
+    return lock;
+  }
+
+  public static Optional<Holder> atWork(Host host) {
+    HostLeaseStore store = new HostLeaseStore(host);
+    Optional<Lease> found = store.get();
+    return found.isEmpty() ? Optional.empty() : atWork(found, store.clock().instant());
+  }
+
+  /// Who has taken it, as of the last renewal.
+  public Optional<String> takenOver() {
+    return taken.filter(why -> why.startsWith(TAKEN_OVER));
   }
 
   /// The lock that a run has left which did not come to its end; empty if there is none, or if that
@@ -261,8 +282,7 @@ public final class ClusterLock implements RunLock {
 
   private static String taken(Optional<Lease> found) {
     return found
-        .map(other ->
-            "another run has taken over the cluster's lock: " + other.getSpec().getHolderIdentity())
+        .map(other -> TAKEN_OVER + other.getSpec().getHolderIdentity())
         .orElse("the cluster's lock (Lease kube-system/kubegraft) was deleted");
   }
 

@@ -10,16 +10,9 @@ import io.kubegraft.problem.Code;
 /// @param file in which it was
 /// @param typed the command that carries it out
 public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
-  /// @throws RefusedException if it isn't the plan that was saved
-  Planned same(Planned now) {
-    demand(now.plan(), now.state().settings().caFingerprint());
-    return now;
-  }
-
-  /// The same for a cluster that is down.
-  ///
   /// @param cluster the fingerprint of its CA
-  public void demand(Plan now, String cluster) {
+  /// @throws RefusedException if it isn't the plan that was saved
+  void demand(Plan now, String cluster) {
     if (!cluster.equals(saved.cluster())) {
       throw refused(
           "is for another cluster: its CA is "

@@ -33,8 +33,8 @@ final class Applications implements AutoCloseable {
   private final Optional<ApplicationWatch> watch;
   private final RollingEngine engine;
 
-  Applications(Session session, Planned planned, WorkloadPolicy policy, List<URI> probes) {
-    Plan plan = planned.plan();
+  Applications(
+      Session session, Plan plan, ClusterState state, WorkloadPolicy policy, List<URI> probes) {
     api = session.cluster().api();
     terms = WorkloadTerms.of(policy, plan.impacts(), plan.steps());
     Function<String, String> nodeNames = nodeNames(session.spec());
@@ -45,9 +45,7 @@ final class Applications implements AutoCloseable {
         disruptive || !probes.isEmpty()
             ? Optional.of(session.cluster().probes())
             : Optional.empty();
-    watch =
-        servers.map(
-            it -> new ApplicationWatch(feeds(it, planned.state()), probes, terms, nodeNames));
+    watch = servers.map(it -> new ApplicationWatch(feeds(it, state), probes, terms, nodeNames));
     engine =
         new RollingEngine(
             api, terms, nodeNames, node -> watch.map(it -> it.holding(node)).orElse(List.of()));

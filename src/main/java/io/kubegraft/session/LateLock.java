@@ -24,6 +24,7 @@ final class LateLock implements RunLock {
   private final Fleet fleet;
   private final List<String> controlPlanes;
   private final String holder;
+  private final Optional<ClusterLock.Holder> over;
   private final CountDownLatch triedAll = new CountDownLatch(1);
   private Thread trying;
   private volatile boolean closed;
@@ -33,7 +34,9 @@ final class LateLock implements RunLock {
   private record Held(LiveCluster through, ClusterLock lock) {}
 
   /// @param controlPlanes those that can be reached
-  LateLock(Fleet fleet, List<String> controlPlanes, String holder) {
+  LateLock(
+      Fleet fleet, List<String> controlPlanes, String holder, Optional<ClusterLock.Holder> over) {
+    this.over = over;
     this.fleet = fleet;
     this.controlPlanes = controlPlanes;
     this.holder = holder;
@@ -68,9 +71,7 @@ final class LateLock implements RunLock {
       opened = Optional.of(LiveCluster.on(fleet.host(host)));
       LiveCluster cluster = opened.get();
       if (cluster.api().ready().isHealthy()) {
-        held =
-            Optional.of(
-                new Held(cluster, ClusterLock.acquire(cluster.api(), holder, Optional.empty())));
+        held = Optional.of(new Held(cluster, ClusterLock.acquire(cluster.api(), holder, over)));
       }
     } catch (LockedException e) {
       other = Optional.of(String.valueOf(e.getMessage()));
@@ -86,7 +87,8 @@ final class LateLock implements RunLock {
 
   /// A restore replaces the store that has the Lease: it is given back before, and taken anew
   /// afterwards.
-  synchronized void before(Step step) {
+  @Override
+  public synchronized void before(Step step) {
     if (step.action() instanceof BackupAction.Stop
         || step.action() instanceof BackupAction.Settle
         || step.action() instanceof RecoveryAction.RestoreSnapshot) {

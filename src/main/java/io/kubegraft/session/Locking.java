@@ -3,34 +3,36 @@ package io.kubegraft.session;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.run.ClusterLock;
 import io.kubegraft.run.ClusterLock.Holder;
 import io.kubegraft.run.ClusterLock.LockedException;
+import io.kubegraft.run.RunLock;
 import io.kubegraft.view.run.Views;
+import java.time.Duration;
 import java.util.Optional;
 
 /// Takes the cluster's lock for a run; from another run only if the operator says so after he has
 /// seen whose it is. Then it is taken at once, so that nothing goes on while a plan is made.
 public final class Locking implements AutoCloseable {
-  private final KubeApi api;
+  private final Locks locks;
   private final boolean wanted;
   private final Consent consent;
   private final Next breaking;
-  private Optional<ClusterLock> early = Optional.empty();
+  private Optional<RunLock> early = Optional.empty();
+  private Optional<Holder> earlyHolder = Optional.empty();
 
   /// @param wanted whether a lock may be taken from another run (`--break-lock`)
   /// @param consent asks for it
   /// @param breaking the command that does so
-  Locking(KubeApi api, boolean wanted, Consent consent, Next breaking) {
-    this.api = api;
+  Locking(Locks locks, boolean wanted, Consent consent, Next breaking) {
+    this.locks = locks;
     this.wanted = wanted;
     this.consent = consent;
     this.breaking = breaking;
   }
 
   /// For a command that never takes the lock from another run.
-  public static ClusterLock acquire(KubeApi api, String name) {
-    return new Locking(api, false, new Consent(false, Views.Format.TEXT), Next.none())
+  public static RunLock acquire(KubeApi api, String name) {
+    return new Locking(Locks.of(api), false, new Consent(false, Views.Format.TEXT), Next.none())
         .acquire(name);
   }
 
@@ -38,7 +40,7 @@ public final class Locking implements AutoCloseable {
   ///
   /// @param name of whoever takes it
   void begin(String name) {
-    Optional<Holder> holder = ClusterLock.atWork(api);
+    Optional<Holder> holder = locks.atWork();
     if (holder.isEmpty()) {
       return;
     }
@@ -53,32 +55,33 @@ public final class Locking implements AutoCloseable {
             + "If that run is still active, it finishes its current steps and starts no others.");
     consent.ask("Type yes to take over its lock: ", breaking);
     early = Optional.of(acquire(name, holder));
+    earlyHolder = Optional.of(new Holder(name, Duration.ZERO, Duration.ZERO));
   }
 
   /// @param name of the run
-  ClusterLock acquire(String name) {
-    ClusterLock lock = acquire(name, early.map(ClusterLock::holder));
+  RunLock acquire(String name) {
+    RunLock lock = acquire(name, earlyHolder);
     close();
     return lock;
   }
 
-  private ClusterLock acquire(String name, Optional<Holder> over) {
+  private RunLock acquire(String name, Optional<Holder> over) {
     try {
-      return ClusterLock.acquire(api, name, over);
+      return locks.acquire(name, over);
     } catch (LockedException e) {
       throw refused(e);
     }
   }
 
   /// For whoever clears up after a run: empty if there is nothing to clear up.
-  Optional<ClusterLock> takeLeft(String name) {
-    return early.or(() -> ClusterLock.takeLeft(api, name));
+  Optional<RunLock> takeLeft(String name) {
+    return early.or(() -> locks.takeLeft(name));
   }
 
   /// Gives back what was taken for a run that did not begin.
   @Override
   public void close() {
-    early.ifPresent(ClusterLock::close);
+    early.ifPresent(RunLock::close);
     early = Optional.empty();
   }
 

@@ -1,50 +1,30 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.graft.trial.TrialAdmission;
-import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.plan.step.WorkloadPolicy;
-import io.kubegraft.problem.Code;
-import java.util.function.Supplier;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.view.plan.PlanJson;
+import io.kubegraft.view.plan.PlanText;
+import io.kubegraft.view.run.Views;
+import io.kubegraft.view.text.Terminal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/// A plan, the cluster that it was made for, and how it is made once more.
-public record Planned(Plan plan, ClusterState state, Supplier<Planned> again) {
-  public static <F> Planned of(Operation<F> operation, WorkloadPolicy policy, Session session) {
-    return of(operation, policy, session, operation.survey(session));
-  }
-
-  private static <F> Planned of(
-      Operation<F> operation, WorkloadPolicy policy, Session session, F found) {
-    Plan plan =
-        StepSurvey.admitted(
-            operation.plan(session.spec(), found), session.fleet(), session.forks());
-    plan = StageSurvey.noted(plan, session, operation.state(found));
-    LiveCluster cluster = session.cluster();
-    if (!plan.steps().isEmpty() && !operation.goesOnDuringARotation()) {
-      plan =
-          cluster.api().rotations().all().stream()
-              .filter(Rotation::isUnderWay)
-              .findFirst()
-              .map(Planned::refused)
-              .orElse(plan);
-    }
-    plan = RollingSurvey.apply(plan, session, operation.state(found), policy);
-    return new Planned(
-        TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
-            .map(plan::with)
-            .orElse(plan),
-        operation.state(found),
-        () -> of(operation, policy, session, operation.surveyAgain(session, found)));
-  }
-
-  private static Plan refused(Rotation rotation) {
-    return Plan.refused(
-        new Refusal(
-            Code.ROTATION,
-            rotation.inWords() + ", and must be finished first",
-            rotation.goesOn().thenApply()));
+/// A plan, and what is needed to show, save and confirm it.
+///
+/// @param cluster the fingerprint of the cluster's CA
+/// @param preface lines that are shown before it
+public record Planned(Plan plan, String cluster, List<String> preface, Confirmation confirmation) {
+  public void print(OutputFormat output, Operator operator) {
+    output.print(format ->
+        switch (format) {
+          case TEXT ->
+              preface.stream().map(line -> line + "\n").collect(Collectors.joining())
+                  + PlanText.render(
+                      plan,
+                      Views.look(Terminal.Stream.OUT, System.getenv(), operator),
+                      Forecasts.expected(plan, Forecasts.past()));
+          case JSON -> PlanJson.render(plan, operator, Optional.empty());
+        });
   }
 }

@@ -160,8 +160,8 @@ public final class RecordedRun implements AutoCloseable {
   /// @param reader for whom its commands are written
   /// @param lost why the cluster's lock is no longer ours
   /// @return the exit code
-  public int end(
-      Event.RunResult result, Proof read, Operator reader, Supplier<Optional<String>> lost) {
+  public int end(Proof read, Operator reader, Supplier<Optional<String>> lost) {
+    Event.RunResult result = read.result();
     Proof proof = read.with(downtime);
     output.print(format ->
         switch (format) {

@@ -38,7 +38,10 @@ final class RollingSurvey {
                 ApiImpact.of(
                     plan, state, nodes, () -> SharedSurvey.endpointUse(session.cluster(), state)));
     DisturbedNodes disturbed =
-        DisturbedNodes.of(plan, nodes, () -> api.pods().asking(Optional.empty()).evictable());
+        DisturbedNodes.of(
+            plan,
+            nodes,
+            eviction -> api.pods().asking(Optional.empty(), eviction.scratch()).evictable());
     Set<String> names = disturbed.all();
     if (names.isEmpty() && disturbed.evicted().isEmpty()) {
       return ordered;

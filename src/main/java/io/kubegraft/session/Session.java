@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// One inventory and the live cluster that it speaks of, connected.
-public final class Session implements AutoCloseable {
+public final class Session implements HostAccess {
   private final ClusterSpec spec;
   private final Fleet fleet;
   private final LiveCluster cluster;
@@ -55,7 +55,7 @@ public final class Session implements AutoCloseable {
 
   /// @param ready done before anything is connected to
   public static Session open(
-      Inventory inventory, HostLogins ssh, Operation<?> operation, Runnable ready) {
+      Inventory inventory, HostLogins ssh, ClusterOperation<?> operation, Runnable ready) {
     return open(
         inventory, ssh, Timeouts.LONG, operation.leaving(), ready, operation.waitsForRestarts());
   }
@@ -168,10 +168,12 @@ public final class Session implements AutoCloseable {
     return Diagram.of(spec, state, cluster.api().configMaps().kubeProxyServer());
   }
 
+  @Override
   public ClusterSpec spec() {
     return spec;
   }
 
+  @Override
   public Fleet fleet() {
     return fleet;
   }
@@ -180,6 +182,7 @@ public final class Session implements AutoCloseable {
     return cluster;
   }
 
+  @Override
   public int forks() {
     return forks;
   }

@@ -8,6 +8,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.Detours;
 import io.kubegraft.plan.controlplane.SecondManifests;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Refusal;
@@ -32,7 +33,9 @@ public final class StepSurvey {
     Map<String, Set<String>> changed = SecondManifests.changedBy(plan.steps());
     List<String> snapshots =
         plan.steps().stream()
-            .filter(step -> step.action() instanceof EtcdAction.Snapshot)
+            .filter(step ->
+                step.action() instanceof EtcdAction.Snapshot
+                    || step.action() instanceof BackupAction.Take)
             .map(Step::host)
             .distinct()
             .toList();

@@ -40,6 +40,12 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
             assertThat(cluster.backups).as("the present is saved").contains("present");
             host.serverRuns = host.kubeletRuns = false;
           });
+      case BackupAction.StopPods _ ->
+          List.of(() -> {
+            assertThat(cluster.machines(it -> it.serverRuns)).as("API servers that run").isEmpty();
+            host.stoppedForRestore = !host.manifests;
+            host.kubeletRuns = false;
+          });
       case BackupAction.Swap swap ->
           List.of(
               () -> reach(Stage.SWAPPING),
@@ -71,7 +77,10 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
               },
               () -> demand(cluster.serves(host)));
       case BackupAction.RestartNode _ ->
-          List.of(() -> host.remembers = cluster.members.getFirst().host.history);
+          List.of(
+              () -> host.kubeletRuns = true,
+              () -> host.stoppedForRestore = false,
+              () -> host.remembers = cluster.members.getFirst().host.history);
       case BackupAction.End _ -> List.of(() -> host.restore = Optional.empty());
     };
   }

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.HostAnswers;
+import io.kubegraft.cluster.HostPods;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.StoreHashes;
@@ -20,6 +21,7 @@ import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.reboot.RebootFindings;
 import io.kubegraft.plan.store.DefragPlan;
 import io.kubegraft.plan.store.RebuildPlan;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,7 @@ final class CareLooks {
   long room = 1L << 40;
   boolean bumps = true;
   boolean unlisted;
+  final Map<String, HostPods> pods = new HashMap<>();
   Optional<String> unmounted = Optional.empty();
   long revision = 900;
   StoredKeys now = stored("namespaces/default");
@@ -134,6 +137,9 @@ final class CareLooks {
       certificates.add(host.name, host.registered, host.manifests, host.etcdFiles);
       certificates.on(host.name).started =
           host.kubeletRuns ? Map.of("kubelet", Surveys.NOW) : Map.of();
+      if (host.stoppedForRestore) {
+        certificates.on(host.name).marks.add(HostPods.KUBELET_STOPPED);
+      }
     }
     cluster.machines(host -> !host.on).forEach(host -> certificates.off.add(host.name));
     return new RestoreFindings(
@@ -145,7 +151,10 @@ final class CareLooks {
             .leader()
             .map(leader -> new RestoreFindings.Present(leader.host.name, now, cluster.storeBytes)),
         unlisted,
-        room);
+        room,
+        of(
+            host -> host.registered,
+            host -> pods.getOrDefault(host.name, new HostPods(Map.of(), true))));
   }
 
   Defragment.Found defrag(Looks looks) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.EndpointUse;
 import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.HostPods;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.RebootMark;
 import io.kubegraft.cluster.Rotated;
@@ -20,6 +21,7 @@ import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.reboot.RebootPlan;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
@@ -206,10 +208,10 @@ class CareRulesTest {
             "return:\nnamespaces: shop\nwidgets.example.org: shop/one\n",
             "earlier content:\nsecrets: a/b\n",
             "pods are stopped: w-0, w-1",
-            "removes one again: old")
+            "their pod range: old")
         .doesNotContain("events");
     assertThat(((BackupAction.Stage) Plans.action(plan, "restore-stage/cp-0")).kept())
-        .containsExactly("/registry/minions/w-0", "/registry/minions/w-1");
+        .containsExactly("/registry/minions/w-0", "/registry/minions/w-1", "/registry/minions/old");
     assertThat(plan.leftOut()).extracting(LeftOut::host).containsExactly("w-2");
   }
 
@@ -334,6 +336,74 @@ class CareRulesTest {
     assertRefused(rebuild(), "differ among themselves");
     cluster.machine("cp-2").etcdRuns = false;
     assertRefused(rebuild(), "is not built anew");
+  }
+
+  @Test
+  void podsThatAreNewerThanTheBackupAreNamedAndStopOnAllNodesBeforeEtcdGoesBack() {
+    then = CareLooks.stored("pods/a/db-0", "pods/a/web-5d-old", "pods/a/cache-0");
+    care.now =
+        CareLooks.stored(
+            "pods/a/db-0 9",
+            "pods/a/web-5d-new 9",
+            "pods/a/cache-0",
+            "statefulsets/a/db",
+            "deployments/a/web",
+            "jobs/a/mail");
+    care.pods.put(
+        "w-0",
+        new HostPods(
+            Map.of("1-1", "a/db-0", "2-2", "a/web-5d-new", "3-3", "a/cache-0", "4-4", "a/mail-x"),
+            true));
+    care.pods.put("w-1", new HostPods(Map.of(), false));
+
+    Plan plan = restore();
+
+    assertThat(Plans.action(plan, "stop-pods/w-0"))
+        .isEqualTo(new BackupAction.StopPods(List.of("3-3")));
+    assertThat(Plans.before(plan, "etcd-swap/cp-0")).contains("stop-pods/w-0", "stop-pods/cp-1");
+    assertThat(plan.impacts())
+        .filteredOn(impact -> impact.kind() == Impact.Kind.REPLACED)
+        .extracting(Impact::name)
+        .containsExactly("a/db", "a/web");
+    assertThat(notes(plan)).containsPattern("no crictl.*: w-1");
+  }
+
+  @Test
+  void cronJobsThatWillRunAgainAndVolumesThatHaveMovedAreNamed() {
+    then =
+        CareLooks.stored(
+            "cronjobs/a/bills",
+            "cronjobs/a/idle",
+            "volumeattachments/csi-1",
+            "volumeattachments/csi-3");
+    care.now =
+        CareLooks.stored(
+            "cronjobs/a/bills 9",
+            "cronjobs/a/idle",
+            "volumeattachments/csi-2",
+            "volumeattachments/csi-3");
+
+    assertThat(restore().impacts())
+        .extracting(impact -> impact.kind().id() + " " + impact.name())
+        .containsExactly(
+            "api default/kubernetes", "volume csi-1", "volume csi-2", "cron-job a/bills");
+  }
+
+  @Test
+  void aDeletedNodeReturnsIfNoNewerOneCanHaveItsPodRange() {
+    then = CareLooks.stored("minions/gone");
+
+    assertThat(((BackupAction.Stage) Plans.action(restore(), "restore-stage/cp-0")).kept())
+        .isEmpty();
+    assertThat(notes(restore())).contains("removes one again: gone");
+  }
+
+  @Test
+  void workloadsAreListedBeforeCustomResources() {
+    care.now =
+        CareLooks.stored("crd.projectcalico.org/ipamhandles/x", "secrets/a/s", "statefulsets/a/db");
+
+    assertThat(notes(restore())).containsSubsequence("statefulsets", "secrets", "ipamhandles");
   }
 
   private Plan reboot() {

@@ -29,6 +29,7 @@ final class Machine {
   boolean nodeFiles;
   boolean ca;
   boolean joined;
+  boolean stoppedForRestore;
   boolean kubeletRuns;
   String kubelet = "";
   String containerd = "";

@@ -68,7 +68,7 @@ class ModelTest {
             operation(
                 "restore",
                 CareTasks::restore,
-                "restore-stage backup control-plane-off etcd-swap etcd-settle node-restart restored"),
+                "restore-stage backup control-plane-off stop-pods etcd-swap etcd-settle node-restart restored"),
             operation("defrag", CareTasks::defrag, "snapshot compact defrag defrag-full disarm"),
             operation(
                 "rebuild",

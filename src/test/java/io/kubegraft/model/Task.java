@@ -36,7 +36,7 @@ import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.release.Companions;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Stops;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,7 +75,10 @@ record Task(
 
   /// As a session does: through the first control plane that answers, those that leave last.
   static <F> Task of(
-      ModelCluster cluster, Operation<F> operation, Function<Looks, F> survey, Runnable reached) {
+      ModelCluster cluster,
+      ClusterOperation<F> operation,
+      Function<Looks, F> survey,
+      Runnable reached) {
     ClusterSpec spec = cluster.spec();
     return new Task(
         cluster,
@@ -365,7 +368,8 @@ record Task(
           keyring.off.clear();
           cluster.machines(host -> !host.on).forEach(host -> keyring.off.add(host.name));
           RotationRequest wanted =
-              new RotationRequest(keyring.what, back[0] && !finish, finish, Set.of(), EVICTION);
+              new RotationRequest(
+                  keyring.what, back[0] && !finish, finish, Set.of(), EVICTION, false);
           return of(cluster, new Rotate(wanted), looks -> keyring.found(looks.state()), () -> {})
               .planner()
               .get();

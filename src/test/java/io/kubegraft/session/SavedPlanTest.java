@@ -1,6 +1,7 @@
 package io.kubegraft.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.cli.OwnProgram;
@@ -80,14 +81,12 @@ class SavedPlanTest {
 
   @Test
   void thePlanThatComesToTheSameIsCarriedOut() {
-    Planned now = planned(ONE, ONE.plan());
-
-    assertThat(saved(ONE).same(now)).isSameAs(now);
+    assertThatCode(() -> saved(ONE).demand(ONE.plan(), cluster(ONE))).doesNotThrowAnyException();
   }
 
   @Test
   void aPlanThatNoLongerFitsIsRefusedWithWhatDiffersAndTheCommandThatSavesANewOne() {
-    assertThatThrownBy(() -> saved(ONE).same(planned(TWO, TWO.plan())))
+    assertThatThrownBy(() -> saved(ONE).demand(TWO.plan(), cluster(TWO)))
         .isInstanceOfSatisfying(
             RefusedException.class,
             refused ->
@@ -102,7 +101,7 @@ class SavedPlanTest {
   void lessThanWasSavedIsNotTheSameEither() {
     Plan done = new Plan(List.of(), List.of(), List.of(), List.of(), new java.util.TreeSet<>());
 
-    assertThatThrownBy(() -> saved(ONE).same(planned(ONE, done)))
+    assertThatThrownBy(() -> saved(ONE).demand(done, cluster(ONE)))
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("no longer needed: k8s-node20: 8 steps");
   }
@@ -111,7 +110,7 @@ class SavedPlanTest {
   void aPlanForAnotherClusterIsRefusedThoughItsStepsAreTheSame() {
     AgreedPlan other = planning(SavedPlan.of(ONE.plan(), "another", COMMAND));
 
-    assertThatThrownBy(() -> other.same(planned(ONE, ONE.plan())))
+    assertThatThrownBy(() -> other.demand(ONE.plan(), cluster(ONE)))
         .isInstanceOf(RefusedException.class)
         .hasMessageContaining("is for another cluster: its CA is another");
   }
@@ -153,12 +152,7 @@ class SavedPlanTest {
     return new AgreedPlan(new PlanFile(Path.of("plan.json")), saved, "kubegraft apply plan.json");
   }
 
-  private static Planned planned(PlannedStory story, Plan plan) {
-    return new Planned(
-        plan,
-        story.state(),
-        () -> {
-          throw new AssertionError("it is planned once");
-        });
+  private static String cluster(PlannedStory story) {
+    return story.state().settings().caFingerprint();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -19,18 +20,40 @@ import org.junit.jupiter.api.io.TempDir;
 class KubeadmChainIT {
   private static final String ENDPOINT = "k8s-api.local:6443";
 
+  /// It needs 5 s to stop. Its log shows an instance that was killed, or two that overlapped.
+  private static final String DATABASE =
+      """
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: db}
+      spec:
+        selector: {matchLabels: {app: db}}
+        template:
+          metadata: {labels: {app: db}}
+          spec:
+            volumes: [{name: data, hostPath: {path: /var/tmp}}]
+            containers:
+            - name: db
+              image: docker.io/library/busybox:1.35
+              volumeMounts: [{name: data, mountPath: /data}]
+              command: [sh, -c, 'exec >>/data/db.log; trap "sleep 5; echo stop; exit" TERM; echo start; sleep 86400 & wait']
+      """;
+
   @TempDir static Path state;
 
   @Test
   @Order(1)
   void itsInventoryIsWrittenFromItAndAWorkerLeaves(Lab lab) {
     lab.ofKubeadmWithOldEtcd();
+    Traffic.deploy(lab, "k8s-node5");
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
     Kubegraft kubegraft = new Kubegraft(lab, state);
     Path written = state.resolve("written.ini");
     LocalProgram.write(written, kubegraft.run("inventory", "10.200.70.11").mustBeOk());
 
-    kubegraft.run("remove", "k8s-node5", "--yes", "-i", written.toString()).mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft.run("remove", "k8s-node5", "--yes", "-i", written.toString()).mustBeOk();
+    }
 
     assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node4");
     lab.must("k8s-node5", "! pgrep -x kubelet && test ! -e /etc/kubernetes/kubelet.conf");
@@ -39,9 +62,11 @@ class KubeadmChainIT {
   @Test
   @Order(2)
   void itGetsAnEndpoint(Lab lab) {
-    new Kubegraft(lab, state)
-        .run("endpoint", ENDPOINT, "--local-proxy", "--yes", "-i", inventory("k8s-node1"))
-        .mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      new Kubegraft(lab, state)
+          .run("endpoint", ENDPOINT, "--local-proxy", "--yes", "-i", inventory("k8s-node1"))
+          .mustBeOk();
+    }
 
     // curl judges the certificate, and the kubelet's own file says where it asks.
     assertThat(
@@ -61,18 +86,24 @@ class KubeadmChainIT {
   void itGoesBackToABackupAndIsDefragmented(Lab lab, @TempDir Path backups) {
     Kubegraft kubegraft = new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
     String inventory = inventory("k8s-node1");
+    lab.create(DATABASE);
+    awaitDatabase(lab, "start");
     kubegraft.run("backup", "--into", backups.toString(), "-i", inventory).mustBeOk();
     lab.kubectl("delete", "configmap", "stored");
+    lab.kubectl("delete", "pod", "db-0", "--wait=false");
+    awaitDatabase(lab, "start stop start");
+    String backup = backups.toFile().listFiles()[0].toString();
+    String saved = state.resolve("restore.json").toString();
 
-    kubegraft
-        .run(
-            "restore",
-            backups.toFile().listFiles()[0].toString(),
-            "--confirm",
-            "kubernetes",
-            "-i",
-            inventory)
-        .mustBeOk();
+    assertThat(
+            kubegraft.run("restore", backup, "--plan", "--out", saved, "-i", inventory).mustBeOk())
+        .contains("default/db: their pods that are newer");
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft.run("apply", saved).mustBeOk();
+    }
+
+    awaitDatabase(lab, "start stop start stop start");
+    lab.kubectl("delete", "statefulset", "db");
     lab.must(
         "k8s-node1",
         "export KUBECONFIG=/etc/kubernetes/admin.conf; head -c 900000 /dev/zero >/run/large; kubectl create configmap large --from-file /run/large && kubectl delete configmap large");
@@ -84,15 +115,25 @@ class KubeadmChainIT {
     assertThat(Long.parseLong(lab.must("k8s-node1", size).strip())).isLessThan(before);
   }
 
+  private static void awaitDatabase(Lab lab, String log) {
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() ->
+            assertThat(lab.sh("k8s-node4", "xargs </var/tmp/db.log").out().strip()).isEqualTo(log));
+  }
+
   @Test
   @Order(4)
   void itsOnlyControlPlaneReboots(Lab lab) {
     String boot = "cat /proc/sys/kernel/random/boot_id";
     String before = lab.must("k8s-node1", boot);
 
-    new Kubegraft(lab, state)
-        .run("reboot", "k8s-node1", "--accept-outage", "--yes", "-i", inventory("k8s-node1"))
-        .mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      new Kubegraft(lab, state)
+          .run("reboot", "k8s-node1", "--accept-outage", "--yes", "-i", inventory("k8s-node1"))
+          .mustBeOk();
+    }
 
     assertThat(lab.must("k8s-node1", boot)).isNotEqualTo(before);
   }
@@ -111,9 +152,13 @@ class KubeadmChainIT {
     String withOldCredential =
         "curl -sk -o /dev/null -w %{http_code} --cert /root/old.pem https://127.0.0.1:6443/api";
 
-    kubegraft.run("certs", "rotate", "ca", "--yes", "-i", inventory).mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft.run("certs", "rotate", "ca", "--yes", "-i", inventory).mustBeOk();
+    }
     assertThat(lab.must("k8s-node1", withOldCredential)).isEqualTo("200");
-    kubegraft.run("certs", "rotate", "ca", "--finish", "--yes", "-i", inventory).mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft.run("certs", "rotate", "ca", "--finish", "--yes", "-i", inventory).mustBeOk();
+    }
 
     assertThat(lab.must("k8s-node1", withOldCredential)).isEqualTo("401");
     assertThat(lab.must("k8s-node4", "cat /etc/kubernetes/pki/ca.crt"))
@@ -157,7 +202,9 @@ class KubeadmChainIT {
     assertThat(Staging.whatRuns(lab)).isEqualTo(before);
     assertThat(Staging.hosts(kubegraft, all)).contains("k8s-node1");
     Kills kills = new Kills(KillPoints.SINGLE_UPGRADE, kubegraft, new Kubegraft(lab, other));
-    kills.until((advised + " --yes").split(" "));
+    try (Traffic _ = new Traffic(lab, state)) {
+      kills.until((advised + " --yes").split(" "));
+    }
 
     assertThat(kills.done())
         .filteredOn(event -> event.path("kind").asText().matches("release|programs|images"))
@@ -218,10 +265,12 @@ class KubeadmChainIT {
   void theSecondControlPlaneIsReplaced(Lab lab) {
     String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
 
-    new Kubegraft(lab, state)
-        .watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all)
-        .ended()
-        .mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      new Kubegraft(lab, state)
+          .watched("replace", "k8s-node2", "k8s-node3", "--yes", "-i", all)
+          .ended()
+          .mustBeOk();
+    }
 
     assertThat(lab.nodes()).containsExactly("k8s-node1", "k8s-node3", "k8s-node4");
     assertThat(members(lab)).hasLineCount(2).contains("k8s-node1", "k8s-node3");
@@ -238,10 +287,12 @@ class KubeadmChainIT {
         "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
     String before = lab.must("k8s-node1", serial);
 
-    new Kubegraft(lab, state)
-        .watched("certs", "renew", "--yes", "-i", inventory("k8s-node1", "k8s-node3"))
-        .ended()
-        .mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      new Kubegraft(lab, state)
+          .watched("certs", "renew", "--yes", "-i", inventory("k8s-node1", "k8s-node3"))
+          .ended()
+          .mustBeOk();
+    }
 
     assertThat(lab.must("k8s-node1", serial)).isNotEqualTo(before);
     assertThat(members(lab)).hasLineCount(2);

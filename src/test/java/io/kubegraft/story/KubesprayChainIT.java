@@ -33,10 +33,29 @@ class KubesprayChainIT {
   /// What the apply of all said.
   private static String report = "";
 
+  /// A kubelet of this version marks its pods as not ready when it restarts.
+  @Test
+  @Order(0)
+  void certificatesAreRenewedWithoutAnOutageThoughBothReplicasShareANode(Lab lab) {
+    lab.ofEra(Lab.PREBUILT, false);
+    Traffic.deploy(lab, "k8s-node4");
+    String kubelet = lab.must("k8s-node4", "pgrep -x kubelet");
+
+    try (Traffic _ = new Traffic(lab, state)) {
+      assertThat(
+              new Kubegraft(lab, state)
+                  .run("certs", "renew", "--yes", "-i", "examples/1-start.ini")
+                  .mustBeOk())
+          .containsPattern("default/shop.*: no downtime")
+          .contains("no outage seen");
+    }
+
+    assertThat(lab.must("k8s-node4", "pgrep -x kubelet")).isNotEqualTo(kubelet);
+  }
+
   @Test
   @Order(1)
   void whoeverStandsFirstInAGroupThePlanIsTheSame(Lab lab, @TempDir Path folder) {
-    lab.ofEra(Lab.PREBUILT, false);
     Kubegraft kubegraft = new Kubegraft(lab, state);
     Path newcomersFirst = folder.resolve("newcomers-first.ini");
     LocalProgram.write(
@@ -79,7 +98,10 @@ class KubesprayChainIT {
                 + " /etc/kubernetes/ssl/front-proxy-ca.crt");
 
     // Six hosts share the processors: a request that takes 2 s has not failed.
-    Kubegraft.Watched apply = kubegraft.apply(0, saved(), "--timeout-factor=3");
+    Kubegraft.Watched apply;
+    try (Traffic _ = new Traffic(lab, state)) {
+      apply = kubegraft.apply(0, saved(), "--timeout-factor=3");
+    }
     report = apply.ended().out();
 
     assertThat(apply.opened()).containsExactlyElementsOf(kubegraft.plannedToOpen());
@@ -197,12 +219,17 @@ class KubesprayChainIT {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     lab.kubectl("create", "configmap", "stored", "--from-literal=written=before");
     lab.spreadImages();
-    kubegraft.run("remove", "k8s-node5", "k8s-node6", "--yes", "-i", INVENTORY).mustBeOk();
+    removeWorkersUnderASingleReplica(lab, kubegraft);
     assertThat(lab.nodes()).doesNotContain("k8s-node5", "k8s-node6");
     assertThat(lab.must("k8s-node6", "ip route show root 10.233.64.0/18")).isEmpty();
 
     String four = inventory(List.of("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6"));
-    kubegraft.watched("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four).ended().mustBeOk();
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft
+          .watched("replace", "k8s-node1", "k8s-node6", "--yes", "-i", four)
+          .ended()
+          .mustBeOk();
+    }
 
     GrownCluster cluster = new GrownCluster(lab);
     cluster.assertEtcdOn(REPLACED.toArray(String[]::new));
@@ -210,6 +237,45 @@ class KubesprayChainIT {
     cluster.assertProxiesLeadTo(REPLACED, "k8s-node4");
     lab.must("k8s-node1", "! pgrep -x 'etcd|kube-apiserver' && test ! -e /var/lib/etcd/member");
     kubegraft.run("plan", "--detailed-exitcode", "-i", inventory(REPLACED)).mustBeOk();
+  }
+
+  private static void removeWorkersUnderASingleReplica(Lab lab, Kubegraft kubegraft) {
+    String others = "kubernetes.io/hostname!=k8s-node5";
+    lab.kubectl("cordon", "-l", others);
+    String shop = LocalProgram.read(Path.of("src/test/resources/shop.yaml"));
+    lab.create(
+        shop.substring(0, shop.lastIndexOf("---"))
+            .replace("shop", "till")
+            .replace("replicas: 2", "replicas: 1")
+            .replace("30080", "30081"));
+    String url = "http://10.200.70.14:30081/";
+    lab.shell("curl -fs --noproxy '*' -m 2 --retry 60 --retry-delay 1 --retry-all-errors " + url);
+    lab.kubectl("uncordon", "-l", others);
+    String[] spec = {"get", "deployment", "till", "-o", "jsonpath={.spec} {.metadata.labels}"};
+    String before = lab.kubectl(spec);
+
+    try (Traffic _ = new Traffic(lab, state)) {
+      kubegraft
+          .run(
+              Kubegraft.onSixHosts(
+                  INVENTORY,
+                  "remove",
+                  "k8s-node5",
+                  "k8s-node6",
+                  "--surge",
+                  "--probe",
+                  url,
+                  "--yes"))
+          .mustBeOk();
+    }
+
+    JsonNode measured =
+        Kubegraft.json(LocalProgram.read(kubegraft.lastRun().resolve("proof.json")))
+            .path("applications");
+    assertThat(measured.path("probes")).hasSize(1);
+    assertThat(measured.required("outages")).isEmpty();
+    assertThat(lab.kubectl(spec)).isEqualTo(before);
+    lab.kubectl("delete", "deployment,service", "till");
   }
 
   @Test
@@ -252,8 +318,10 @@ class KubesprayChainIT {
         Duration.ofMinutes(2),
         () -> kubegraft.run("status", "-i", inventory).exit() == 0);
 
-    new Kills(KillPoints.ONLY_MEMBER_UPGRADE, kubegraft, new Kubegraft(lab, other))
-        .until(upgrade.command());
+    try (Traffic _ = new Traffic(lab, state)) {
+      new Kills(KillPoints.ONLY_MEMBER_UPGRADE, kubegraft, new Kubegraft(lab, other))
+          .until(upgrade.command());
+    }
 
     upgrade.assertUpgraded("k8s-node2", Lab.PREBUILT);
     assertThat(lab.must("k8s-node2", "kubectl get configmap stored -o jsonpath={.data.written}"))

@@ -59,10 +59,13 @@ final class PodEvictions implements Work {
   public String act(Progress progress) {
     new RootCa(api.configMaps(), host, action.rootCa()).await(progress);
     Optional<Instant> before = Optional.of(before());
-    ApiPods old = api.pods().asking(before);
+    ApiPods old = api.pods().asking(before, action.eviction().scratch());
     old.inOrder().forEach(pods -> evict(pods, old.left(), progress));
     // A kubelet that has just restarted calls its pods not ready for a moment.
-    ApiPods rest = old.left().isEmpty() ? ApiPods.NONE : api.pods().asking(before);
+    ApiPods rest =
+        old.left().isEmpty()
+            ? ApiPods.NONE
+            : api.pods().asking(before, action.eviction().scratch());
     rest.inOrder().forEach(pods -> evict(pods, rest.left(), progress));
     return "pods evicted: "
         + evicted.size()

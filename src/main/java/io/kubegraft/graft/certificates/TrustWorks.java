@@ -1,5 +1,6 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.cluster.HostTrust;
 import io.kubegraft.cluster.Rotated;
 import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
@@ -111,6 +112,13 @@ public record TrustWorks(
       case TrustAction.Forget(Rotated what, TrustAction.Pair own) ->
           checked(
               action, _ -> forget(what, own), () -> host.read(own.key() + what.from()).isEmpty());
+      case TrustAction.RenewalTimer(boolean suspend) ->
+          Work.of(_ -> {
+            files()
+                .call(
+                    suspend ? "suspend_timer" : "resume_timer", List.of(HostTrust.TIMER_SUSPENDED));
+            return suspend ? "suspended" : "resumed";
+          });
       case TrustAction.End(Rotated what) ->
           checked(
               action,

@@ -1,6 +1,7 @@
 package io.kubegraft.graft.reboot;
 
 import io.kubegraft.cluster.Reported;
+import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -54,6 +55,10 @@ public final class HostCommand implements Work {
 
   @Override
   public String act(Progress progress) {
+    // apt's own timer may be at work. A command of an earlier run holds the same lock.
+    if (running().isEmpty()) {
+      new PackageLock(host).awaitFree(progress);
+    }
     call("begin");
     Waiting.exactly(Duration.ofSeconds(action.seconds()), Duration.ofSeconds(1), progress)
         .stillMissing(this::running, Next.apply());

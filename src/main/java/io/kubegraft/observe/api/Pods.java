@@ -108,8 +108,9 @@ public final class Pods {
   /// Those that ask the API.
   ///
   /// @param before only those that were made until then
-  public ApiPods asking(Optional<Instant> before) {
-    return ApiPodsReader.read(client, Budgets.read(client, policy()), before);
+  /// @param scratch whether those with emptyDir volumes may be evicted
+  public ApiPods asking(Optional<Instant> before, boolean scratch) {
+    return ApiPodsReader.read(client, Budgets.read(client, policy()), before).withScratch(scratch);
   }
 
   /// Also if another one has its name now.

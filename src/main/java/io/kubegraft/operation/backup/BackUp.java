@@ -9,7 +9,8 @@ import io.kubegraft.observe.etcd.EtcdStore;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.backup.BackupPlan;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
+import io.kubegraft.session.Confirmation;
 import io.kubegraft.session.Session;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
 ///
 /// @param keep how many stay there; empty for all
 public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> key)
-    implements Operation<BackupPlan.Found> {
+    implements ClusterOperation<BackupPlan.Found> {
   @Override
   public BackupPlan.Found survey(Session session) {
     ClusterState state = session.cluster().read();
@@ -65,7 +66,7 @@ public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> ke
   }
 
   @Override
-  public boolean needsConsent() {
-    return false;
+  public Confirmation confirmation(BackupPlan.Found found) {
+    return new Confirmation.None();
   }
 }

@@ -7,9 +7,12 @@ import io.kubegraft.cluster.EtcdRemains;
 import io.kubegraft.cluster.HostAnswers;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.ControlPlaneKeysReader;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.HostPodsProbe;
 import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.observe.host.RemainsProbe;
 import io.kubegraft.operation.certificates.CertificateHosts;
@@ -17,16 +20,11 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.backup.RestoreFindings;
 import io.kubegraft.plan.backup.RestorePlan;
 import io.kubegraft.plan.backup.RestoreRequest;
-import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Fleet;
-import io.kubegraft.session.Browser;
-import io.kubegraft.session.Consent;
-import io.kubegraft.session.ExitCode;
-import io.kubegraft.session.OfflineRun;
-import io.kubegraft.session.RefusedException;
-import io.kubegraft.view.run.Views;
+import io.kubegraft.session.Confirmation;
+import io.kubegraft.session.HostLogins;
+import io.kubegraft.session.HostOperation;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -34,67 +32,54 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Takes a cluster back to a backup, by an {@link OfflineRun}: whether it works or not.
+/// Takes a cluster back to a backup, whether it works or not.
+///
+/// @param confirmed whether nobody is asked, so that no time passes between the plan and the run
+/// @param undoing the command that restores another file
 public record Restore(
-    CertificateHosts hosts, RestoreRequest wanted, BackupKey key, OfflineRun run) {
-  /// Shows the plan.
-  public Plan plan() {
-    Plan plan = planner(survey()).plan();
-    run.show(plan);
-    return plan;
+    RestoreRequest wanted, BackupKey key, boolean confirmed, Function<String, Next> undoing)
+    implements HostOperation<CertificateHosts, RestoreFindings> {
+  @Override
+  public CertificateHosts open(Inventory inventory, HostLogins ssh) {
+    return CertificateHosts.of(inventory, ssh);
   }
 
-  /// @param confirmed the cluster's name; if empty, the operator is asked for it
-  /// @param undoing the command that restores another file
-  /// @return the exit code
-  public int carryOut(Optional<String> confirmed, Function<String, Next> undoing) {
-    OfflineRun.tryOutFolder();
-    RestoreFindings found = survey();
-    RestorePlan planner = planner(found);
-    Plan plan = planner.plan();
-    if (run.output().format() == Views.Format.TEXT || plan.steps().isEmpty()) {
-      run.show(plan);
-    }
-    if (plan.steps().isEmpty()) {
-      return ExitCode.REFUSED;
-    }
-    confirm(confirmed);
-    Next then =
-        Next.kubegraft("status --deep")
-            .as("shows what no longer fits the hosts of today")
-            .then(planner.undoFile().map(undoing).orElse(Next.none()));
-    return run.carryOut(
-        new OfflineRun.Confirmed(
-            hosts.spec(),
-            hosts.fleet(),
-            plan,
-            () -> confirmed.isPresent() ? plan : planner(survey()).plan(),
-            found.hosts().controlPlanes(),
-            Optional.empty(),
-            then,
-            Optional.of(key)),
-        Browser.notWanted());
+  @Override
+  public Plan plan(ClusterSpec spec, RestoreFindings found) {
+    return new RestorePlan(spec, found, wanted).plan();
   }
 
-  private void confirm(Optional<String> confirmed) {
+  @Override
+  public CertificateSurvey certificates(RestoreFindings found) {
+    return found.hosts();
+  }
+
+  @Override
+  public Confirmation confirmation(RestoreFindings found) {
     String name = wanted.backup().manifest().cluster();
-    Next right = Next.applyWith("--confirm " + Shell.word(name)).as("if the plan is what you want");
-    if (confirmed.filter(typed -> !typed.equals(name)).isPresent()) {
-      throw new RefusedException(
-          Code.NOT_CONFIRMED,
-          "--confirm names %s, but the cluster is %s. Nothing was changed"
-              .formatted(confirmed.get(), name),
-          right);
-    }
-    new Consent(confirmed.isPresent(), run.output().format())
-        .ask("Type the name of the cluster (" + name + ") to take it back: ", name::equals, right);
+    return new Confirmation.Name(
+        name, "the cluster", "the cluster is " + name, "if the plan is what you want");
   }
 
-  private RestorePlan planner(RestoreFindings found) {
-    return new RestorePlan(hosts.spec(), found, wanted);
+  @Override
+  public Optional<BackupKey> backupKey() {
+    return Optional.of(key);
   }
 
-  private RestoreFindings survey() {
+  @Override
+  public Next then(ClusterSpec spec, RestoreFindings found, Plan plan) {
+    return Next.kubegraft("status --deep")
+        .as("shows what no longer fits the hosts of today")
+        .then(new RestorePlan(spec, found, wanted).undoFile().map(undoing).orElse(Next.none()));
+  }
+
+  @Override
+  public RestoreFindings surveyAgain(CertificateHosts hosts, RestoreFindings before) {
+    return confirmed ? before : survey(hosts);
+  }
+
+  @Override
+  public RestoreFindings survey(CertificateHosts hosts) {
     Fleet fleet = hosts.fleet();
     CertificateSurvey all = CertificateProbe.ofFiles(fleet, hosts.names(), hosts.forks());
     HostAnswers<MemberData> members =
@@ -136,6 +121,11 @@ public record Restore(
             .undo()
             .filter(_ -> present.isPresent())
             .map(undo -> BackupFolder.room(Path.of(undo.folder())))
-            .orElse(0L));
+            .orElse(0L),
+        Answered.of(
+            fleet,
+            all.hosts().keySet().stream().filter(host -> all.of(host).node().isPresent()).toList(),
+            hosts.forks(),
+            HostPodsProbe::read));
   }
 }

@@ -11,6 +11,7 @@ import io.kubegraft.plan.step.Many;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;
 import io.kubegraft.session.DownException;
+import io.kubegraft.session.HostAccess;
 import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.Session;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 /// files tell.
 public record CertificateHosts(
     ClusterSpec spec, List<String> names, Fleet fleet, int forks, Runnable closing)
-    implements AutoCloseable {
+    implements HostAccess {
 
   /// The API is asked only where the inventory has groups of its own.
   public static CertificateHosts of(Inventory inventory, HostLogins ssh) {
@@ -55,7 +56,7 @@ public record CertificateHosts(
     }
   }
 
-  private static CertificateHosts of(
+  public static CertificateHosts of(
       ClusterSpec spec, List<String> names, Inventory inventory, HostLogins ssh) {
     SshFleet fleet = ssh.fleet(inventory, names);
     fleet.warmUp();

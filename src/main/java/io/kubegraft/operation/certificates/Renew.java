@@ -5,6 +5,7 @@ import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.Leases;
 import io.kubegraft.observe.api.Rotations;
@@ -14,15 +15,18 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.certificates.Extension;
 import io.kubegraft.plan.certificates.Renewal;
 import io.kubegraft.plan.certificates.RenewalRequest;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
+import io.kubegraft.session.HostLogins;
+import io.kubegraft.session.HostOperation;
 import io.kubegraft.session.Session;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Renews the certificates of a cluster that works.
-public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
+public record Renew(RenewalRequest wanted) implements ClusterOperation<Renewal.Found> {
   @Override
   public Renewal.Found survey(Session session) {
     KubeApi api = session.cluster().api();
@@ -34,11 +38,21 @@ public record Renew(RenewalRequest wanted) implements Operation<Renewal.Found> {
         leaders(api),
         wanted
             .extension()
-            .map(_ ->
+            .map(longer ->
                 new Extension.Published(
                     CertificateProbe.place("", api.configMaps().clusterInfoCas().orElse("")),
-                    api.pods().asking(api.rotations().podsBefore(Rotations.EXTENSION)))),
+                    api.pods()
+                        .asking(
+                            api.rotations().podsBefore(Rotations.EXTENSION),
+                            longer.eviction().scratch()))),
         answers(wanted, certificates));
+  }
+
+  @Override
+  public Optional<HostOperation<?, ?>> instead(Inventory inventory, HostLogins ssh) {
+    try (CertificateHosts hosts = CertificateHosts.of(inventory, ssh)) {
+      return hosts.needRevival() ? Optional.of(new Revive(wanted)) : Optional.empty();
+    }
   }
 
   static Set<String> leaders(KubeApi api) {

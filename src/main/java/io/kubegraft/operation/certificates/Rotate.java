@@ -22,7 +22,7 @@ import io.kubegraft.plan.certificates.RotationRequest;
 import io.kubegraft.plan.certificates.Rounds;
 import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.problem.Next;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -32,7 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Replaces a CA or a key of a cluster that works.
-public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> {
+public record Rotate(RotationRequest wanted) implements ClusterOperation<Rounds.Found> {
 
   @Override
   public Rounds.Found survey(Session session) {
@@ -63,7 +63,9 @@ public record Rotate(RotationRequest wanted) implements Operation<Rounds.Found> 
         Renew.leaders(api),
         rotations,
         keys,
-        what.concernsWorkers() ? api.pods().asking(podsBefore(api, turns)) : ApiPods.NONE,
+        what.concernsWorkers()
+            ? api.pods().asking(podsBefore(api, turns), wanted.eviction().scratch())
+            : ApiPods.NONE,
         switch (what) {
           case CA, ETCD_CA, FRONT_PROXY_CA -> signedByTheDropped(api, certificates, rotation);
           case SERVICE_ACCOUNT_KEY ->

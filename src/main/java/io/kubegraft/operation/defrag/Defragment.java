@@ -13,14 +13,17 @@ import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.store.DefragPlan;
 import io.kubegraft.remote.Fleet;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
+import io.kubegraft.session.DownException;
+import io.kubegraft.session.HostOperation;
 import io.kubegraft.session.Session;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Defragments the etcd of a cluster whose API answers.
-public record Defragment() implements Operation<Defragment.Found> {
+public record Defragment() implements ClusterOperation<Defragment.Found> {
   public record Found(ClusterState state, DefragPlan.Found store) {}
 
   @Override
@@ -83,5 +86,10 @@ public record Defragment() implements Operation<Defragment.Found> {
   @Override
   public boolean goesOnDuringARotation() {
     return true;
+  }
+
+  @Override
+  public Optional<HostOperation<?, ?>> instead(DownException down) {
+    return down.outage().etcd().isFull() ? Optional.of(new FullOutage(down)) : Optional.empty();
   }
 }

@@ -20,7 +20,7 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.run.SharedSurvey;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ import java.util.TreeSet;
 /// @param endpoint host:port
 /// @param local whether its name is to mean each host itself
 public record SetEndpoint(String endpoint, boolean local)
-    implements Operation<EndpointChange.Found> {
+    implements ClusterOperation<EndpointChange.Found> {
   /// Who asks where for the API, and whether it answers at the new address, as each host sees it.
   @Override
   public EndpointChange.Found survey(Session session) {

@@ -10,14 +10,14 @@ import io.kubegraft.plan.grow.GrowthFindings;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Makes the cluster what the inventory says: adds hosts, and puts right what has fallen behind.
-public record Grow(Scope scope) implements Operation<GrowthFindings> {
+public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
   @Override
   public GrowthFindings survey(Session session) {
     GrowthFindings found =

@@ -15,7 +15,7 @@ import io.kubegraft.plan.reboot.RebootHosts;
 import io.kubegraft.plan.reboot.RebootPlan;
 import io.kubegraft.plan.reboot.RebootRequest;
 import io.kubegraft.run.SharedSurvey;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.Stops;
 import java.io.IOException;
@@ -27,7 +27,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Reboots hosts of a cluster that works.
-public record Reboot(RebootRequest wanted, Stops stops) implements Operation<RebootFindings> {
+public record Reboot(RebootRequest wanted, Stops stops)
+    implements ClusterOperation<RebootFindings> {
   @Override
   public RebootFindings survey(Session session) {
     return survey(session, Map.of());

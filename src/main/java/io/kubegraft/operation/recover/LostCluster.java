@@ -1,5 +1,6 @@
 package io.kubegraft.operation.recover;
 
+import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.EtcdState;
 import io.kubegraft.cluster.EtcdSurvey;
@@ -22,6 +23,7 @@ import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.plan.recovery.Recovery;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.remote.SshFleet;
+import io.kubegraft.session.HostAccess;
 import io.kubegraft.session.HostLogins;
 import io.kubegraft.session.StepSurvey;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The hosts of an inventory whose cluster may be lost: what a [Session] is to a live one.
-public final class LostCluster implements AutoCloseable {
+public final class LostCluster implements HostAccess {
   private final ClusterSpec spec;
   private final SshFleet fleet;
   private final int forks;
@@ -69,7 +71,8 @@ public final class LostCluster implements AutoCloseable {
   /// What was found, and the way from there.
   ///
   /// @param outage empty where an API server answers
-  public record Judged(Recovery recovery, Plan plan, EtcdSurvey survey, Optional<Outage> outage) {}
+  public record Judged(
+      Recovery recovery, Plan plan, CertificateSurvey certificates, Optional<Outage> outage) {}
 
   /// Looks at all of it afresh.
   public Judged look() {
@@ -95,8 +98,9 @@ public final class LostCluster implements AutoCloseable {
     Recovery recovery = Recovery.of(spec, survey, backup.map(BackupFit::backup));
     List<String> up = List.copyOf(survey.read().keySet());
     boolean allUp = survey.silent().isEmpty();
+    CertificateSurvey certificates = CertificateProbe.ofFiles(fleet, up, forks);
     Plan plan =
-        Recovery.despite(CertificateProbe.ofFiles(fleet, up, forks))
+        Recovery.despite(certificates)
             .or(() ->
                 MemberDataProbe.restoring(fleet, up, forks)
                     .filter(_ -> allUp)
@@ -106,7 +110,7 @@ public final class LostCluster implements AutoCloseable {
     if (restores && backup.isPresent() && plan.refusals().isEmpty()) {
       plan = fitting(plan, backup.get(), survey, recovery.home().orElseThrow());
     }
-    return new Judged(recovery, StepSurvey.admitted(plan, fleet, forks), survey, outage);
+    return new Judged(recovery, StepSurvey.admitted(plan, fleet, forks), certificates, outage);
   }
 
   private Plan fitting(Plan plan, BackupFit fit, EtcdSurvey survey, String home) {
@@ -129,11 +133,18 @@ public final class LostCluster implements AutoCloseable {
         : Plan.refused(refusals);
   }
 
-  ClusterSpec spec() {
+  @Override
+  public int forks() {
+    return forks;
+  }
+
+  @Override
+  public ClusterSpec spec() {
     return spec;
   }
 
-  SshFleet fleet() {
+  @Override
+  public SshFleet fleet() {
     return fleet;
   }
 

@@ -21,7 +21,7 @@ import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import io.kubegraft.run.SharedSurvey;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Takes nodes and members of etcd out of the cluster.
-public record Remove(RemovalRequest request) implements Operation<RemovalFindings> {
+public record Remove(RemovalRequest request) implements ClusterOperation<RemovalFindings> {
   /// Reads the cluster and its pods, and looks at the hosts that are to leave; where control planes
   /// or members of etcd are among them, at those that may name them, too.
   @Override

@@ -11,7 +11,7 @@ import io.kubegraft.plan.replace.ReplacementOrder;
 import io.kubegraft.plan.replace.ReplacementOrder.Findings;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 ///
 /// @param newcomer inventory name; may be the old host's
 public record Replace(RemovalRequest old, String newcomer, Scope.Accepted accepted)
-    implements Operation<Findings> {
+    implements ClusterOperation<Findings> {
   @Override
   public Findings survey(Session session) {
     return survey(

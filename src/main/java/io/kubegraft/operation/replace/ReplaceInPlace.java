@@ -7,7 +7,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.replace.ReplacementOrder;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.store.RebuildPlan;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.StoreSurvey;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Set;
 
 /// `replace HOST HOST` for a host that is on. If it is set up as a member of etcd, only that member
 /// is built anew; any other is replaced as a whole.
-public record ReplaceInPlace(Replace whole) implements Operation<ReplaceInPlace.Found> {
+public record ReplaceInPlace(Replace whole) implements ClusterOperation<ReplaceInPlace.Found> {
   public sealed interface Found {}
 
   public record OfMember(RebuildPlan planner) implements Found {}

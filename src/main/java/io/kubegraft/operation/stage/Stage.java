@@ -5,14 +5,14 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.stage.Staging;
 import io.kubegraft.problem.Next;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.util.Set;
 
 /// Of another operation only what the cluster does not notice.
 ///
 /// @param real the command that does the rest
-public record Stage<F>(Operation<F> whole, Next real) implements Operation<F> {
+public record Stage<F>(ClusterOperation<F> whole, Next real) implements ClusterOperation<F> {
   @Override
   public F survey(Session session) {
     return whole.survey(session);

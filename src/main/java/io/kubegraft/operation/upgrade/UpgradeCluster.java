@@ -13,14 +13,14 @@ import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.Trials;
-import io.kubegraft.session.Operation;
+import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import io.kubegraft.session.Stops;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /// Brings the cluster to another version of Kubernetes.
-public final class UpgradeCluster implements Operation<UpgradeFindings> {
+public final class UpgradeCluster implements ClusterOperation<UpgradeFindings> {
   private final Trials trials = new Trials();
   private final Optional<Inventory> mirrors;
   private final Stops stops;

@@ -15,7 +15,7 @@ import io.kubegraft.plan.trial.Verification;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.ProblemException;
-import io.kubegraft.run.ClusterLock;
+import io.kubegraft.run.RunLock;
 import io.kubegraft.session.Change;
 import io.kubegraft.session.Interruption;
 import io.kubegraft.session.Locking;
@@ -96,7 +96,7 @@ public final class Verifying {
   private Optional<Verdict> locked(List<Node> asked, Optional<Party> sibling) {
 
     try (Interruption interruption = new Interruption();
-        ClusterLock _ = Locking.acquire(api, Change.holder("verify"));
+        RunLock _ = Locking.acquire(api, Change.holder("verify"));
         LiveProbes probes = new LiveProbes(session.cluster(), session.forks())) {
       api.trialPods().deleteAll();
       interruption.stops(Thread.currentThread());

@@ -3,6 +3,7 @@ package io.kubegraft.plan.backup;
 import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.ControlPlaneKeys;
 import io.kubegraft.cluster.HostAnswers;
+import io.kubegraft.cluster.HostPods;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.StoredKeys;
 import java.util.Comparator;
@@ -24,7 +25,8 @@ public record RestoreFindings(
     long revision,
     Optional<Present> present,
     boolean unlisted,
-    long room) {
+    long room,
+    HostAnswers<HostPods> pods) {
   /// @param host whose member has told it
   public record Present(String host, StoredKeys stored, long bytes) {}
 

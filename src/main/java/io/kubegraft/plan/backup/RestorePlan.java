@@ -2,6 +2,7 @@ package io.kubegraft.plan.backup;
 
 import io.kubegraft.cluster.BackupContents;
 import io.kubegraft.cluster.BackupManifest;
+import io.kubegraft.cluster.HostPods;
 import io.kubegraft.cluster.MemberData;
 import io.kubegraft.cluster.MemberData.RestoreMark;
 import io.kubegraft.cluster.MemberData.Stage;
@@ -11,8 +12,10 @@ import io.kubegraft.cluster.StoredKeys;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.etcd.BackupFit;
+import io.kubegraft.plan.rolling.LastReplica;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -157,7 +160,35 @@ public final class RestorePlan {
                         .as("after the restore, unless it is off now")))
             .toList();
     return new Plan(
-        steps.all(), List.of(), leftOut, notes(), spec.withJumps(found.hosts().hosts().keySet()));
+        steps.all(),
+        List.of(),
+        leftOut,
+        notes(),
+        spec.withJumps(found.hosts().hosts().keySet()),
+        impacts());
+  }
+
+  private RestoredPods pods() {
+    return new RestoredPods(
+        wanted.backup().stored(),
+        found.present().map(RestoreFindings.Present::stored),
+        found.pods());
+  }
+
+  private List<Impact> impacts() {
+    if (begun.isPresent()) {
+      return List.of();
+    }
+    return Stream.of(
+            List.of(
+                new Impact(
+                    Impact.Kind.API,
+                    "default/kubernetes",
+                    "the Kubernetes API is down until the control planes have started again")),
+            pods().impacts(),
+            difference().map(TimeDifference::impacts).orElse(List.of()))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private long bump() {
@@ -214,7 +245,7 @@ public final class RestorePlan {
           serving
               .filter(host::equals)
               .flatMap(_ -> difference())
-              .map(TimeDifference::newNodes)
+              .map(it -> Stream.concat(it.newNodes().stream(), it.goneNodes().stream()).toList())
               .orElse(List.of());
       staged.add(
           steps
@@ -257,9 +288,28 @@ public final class RestorePlan {
                         host,
                         new BackupAction.Stop(wanted.backup().file()),
                         new Disruption.Restarts("the kubelet and the control plane", host),
-                        "they remember what etcd will no longer know. The API is away from here on; pods keep running",
+                        "they remember what etcd will no longer know. The API is away from here on",
                         after))
             .toList();
+    // Before any swap: afterwards nothing tells which pods are newer. And on all nodes before any
+    // starts a pod of the backup, so that two instances of a StatefulSet's pod never overlap.
+    List<Step> quiet = new ArrayList<>(stopped);
+    Set<String> unchanged = pods().unchanged();
+    for (String host : begun.isEmpty() ? nodes().keySet() : Set.<String>of()) {
+      found
+          .pods()
+          .on(host)
+          .filter(HostPods::hasCrictl)
+          .ifPresent(own ->
+              quiet.add(
+                  steps
+                      .in(Phase.RESTORE_PODS)
+                      .add(
+                          host,
+                          new BackupAction.StopPods(RestoredPods.uids(own, unchanged)),
+                          "after the restore the kubelet would give them one second",
+                          stopped)));
+    }
     return members.keySet().stream()
         .map(host ->
             steps
@@ -269,7 +319,7 @@ public final class RestorePlan {
                     new BackupAction.Swap(mark.token()),
                     new Disruption.Restarts("etcd", host),
                     "kubegraft never deletes the old data",
-                    stopped))
+                    quiet))
         .toList();
   }
 
@@ -330,7 +380,10 @@ public final class RestorePlan {
         .hosts()
         .forEach((host, has) ->
             has.node()
-                .filter(_ -> has.isControlPlane() || has.started().containsKey("kubelet"))
+                .filter(_ ->
+                    has.isControlPlane()
+                        || has.started().containsKey("kubelet")
+                        || has.trust().marks().contains(HostPods.KUBELET_STOPPED))
                 .ifPresent(node -> nodes.put(host, node)));
     return nodes;
   }
@@ -378,6 +431,13 @@ public final class RestorePlan {
                             + Many.names(members.keySet())
                             + ": any other must stay off"))));
     Set<String> then = new TreeSet<>(wanted.backup().stored().names("nodes"));
+    difference().ifPresent(it -> it.goneNodes().forEach(key -> then.remove(StoredKeys.name(key))));
+    pods().withoutCrictl().ifPresent(notes::add);
+    if (LastReplica.resetsReadiness(manifest.kubernetes())) {
+      notes.add(
+          new Note(
+              "the kubelets restart together. Before Kubernetes 1.35, their pods with a readiness probe are then not ready for a few seconds"));
+    }
     Set<String> running = Set.copyOf(nodes().values());
     Set<String> now =
         new TreeSet<>(

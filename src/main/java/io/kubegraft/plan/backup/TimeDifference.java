@@ -1,6 +1,7 @@
 package io.kubegraft.plan.backup;
 
 import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import java.util.ArrayList;
@@ -8,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What vanishes, returns and changes when the cluster goes back from `now` to `then`.
 record TimeDifference(StoredKeys then, StoredKeys now) {
@@ -20,18 +21,51 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
       Set.of("events", "leases", "masterleases", "peerserverleases", "ranges", "nodes");
 
   private static final List<String> FIRST =
-      List.of("namespaces", "persistentvolumes", "persistentvolumeclaims");
+      List.of(
+          "namespaces",
+          "persistentvolumes",
+          "persistentvolumeclaims",
+          "deployments",
+          "statefulsets",
+          "daemonsets",
+          "cronjobs");
 
   /// The keys of the Nodes that have joined since. Their kubelets would register them again without
   /// labels and taints, and with other addresses for pods.
   List<String> newNodes() {
     return now.of("nodes").stream()
-        .filter(key -> !created(then, key).equals(created(now, key)))
+        .filter(key -> !then.created(key).equals(now.created(key)))
         .toList();
   }
 
-  private static Optional<Long> created(StoredKeys stored, String key) {
-    return Optional.ofNullable(stored.all().get(key)).map(StoredKeys.Revisions::created);
+  /// The keys of the Nodes that stay deleted: a node that has joined since may have their pod
+  /// range.
+  List<String> goneNodes() {
+    return newNodes().isEmpty()
+        ? List.of()
+        : then.of("nodes").stream().filter(key -> !now.all().containsKey(key)).toList();
+  }
+
+  List<Impact> impacts() {
+    List<Impact> impacts = new ArrayList<>();
+    Stream.concat(then.of("volumeattachments").stream(), now.of("volumeattachments").stream())
+        .filter(key -> then.all().containsKey(key) != now.all().containsKey(key))
+        .forEach(key ->
+            impacts.add(
+                new Impact(
+                    Impact.Kind.VOLUME,
+                    StoredKeys.name(key),
+                    "these VolumeAttachments vanish or return, but their disks stay where they are: a pod whose disk has moved does not start until you detach it in the storage system. Save `kubectl get volumeattachments` first")));
+    then.of("cronjobs").stream()
+        .filter(key ->
+            now.all().containsKey(key) && !Objects.equals(then.all().get(key), now.all().get(key)))
+        .forEach(key ->
+            impacts.add(
+                new Impact(
+                    Impact.Kind.CRON_JOB,
+                    StoredKeys.name(key),
+                    "these CronJobs have run or changed since, and will run again at once unless their startingDeadlineSeconds has passed")));
+    return impacts;
   }
 
   List<Note> notes() {
@@ -57,13 +91,21 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
               "these nodes have joined since. They stay, with their labels and taints, and their pods are stopped: "
                   + Many.names(newNodes().stream().map(StoredKeys::name).toList())));
     }
+    if (!goneNodes().isEmpty()) {
+      notes.add(
+          new Note(
+              "these nodes were deleted since, and stay deleted, because a newer node may have their pod range: "
+                  + Many.names(goneNodes().stream().map(StoredKeys::name).toList())));
+    }
     return notes;
   }
 
   private static Note listed(String verb, StoredKeys among, Predicate<String> which) {
     Map<String, List<String>> kinds =
         new TreeMap<>(
+            // Custom resources last: most are the records of a pod network or an operator.
             Comparator.comparing((String kind) -> !FIRST.contains(kind))
+                .thenComparing(kind -> kind.contains("."))
                 .thenComparing(Comparator.naturalOrder()));
     among.all().keySet().stream()
         .filter(which)

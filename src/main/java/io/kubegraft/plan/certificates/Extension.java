@@ -57,7 +57,8 @@ public final class Extension {
         .hosts()
         .forEach((host, has) ->
             has.of(CertificateUse.CA)
-                .filter(ca -> wanted.extension().isPresent() && has.isCore() && has.isNeeded(ca))
+                .filter(
+                    ca -> wanted.extension().isPresent() && due.isCore(host) && has.isNeeded(ca))
                 .filter(ca -> !urgent || isExpiredAnywhere(ca.publicKey()))
                 .forEach(ca ->
                     longest.merge(
@@ -103,7 +104,8 @@ public final class Extension {
   private Optional<CertificateAction.Extend> extend(HostCertificate ca, long days) {
     Optional<CertificateAction.Extend> extend =
         survey.hosts().entrySet().stream()
-            .filter(it -> it.getValue().isCore() && ca.issuer().equals(Optional.of(ca.publicKey())))
+            .filter(
+                it -> due.isCore(it.getKey()) && ca.issuer().equals(Optional.of(ca.publicKey())))
             .flatMap(it ->
                 it.getValue().signing(List.of(ca.publicKey())).stream()
                     .map(own ->
@@ -186,7 +188,7 @@ public final class Extension {
     for (boolean core : List.of(true, false)) {
       for (String host : hosts) {
         List<Longer> some = lacking(host);
-        if (survey.of(host).isCore() == core && !some.isEmpty() && due.isFit(host)) {
+        if (due.isCore(host) == core && !some.isEmpty() && due.isFit(host)) {
           CaReaders readers = CaReaders.of(survey.of(host), keys(some));
           Step step =
               steps

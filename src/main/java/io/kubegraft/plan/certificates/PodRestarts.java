@@ -11,6 +11,7 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,11 +54,32 @@ final class PodRestarts {
     if (!pods.left().isEmpty()) {
       notes.add(
           new Note(
-              "these pods ask the API and are not evicted: they or their StatefulSet are not ready, a Job or an operator has made them, their strategy is OnDelete, or they serve FUSE volumes. Restart them %s, by their operator or a drain of their node; delete a DaemonSet's pod while its node is drained:"
+              "these pods ask the API and are not evicted: they or the other pods of their workload are not ready, a Job or an operator has made them, their strategy is OnDelete, they serve FUSE volumes, or they have emptyDir volumes (see --delete-emptydir-data). Restart them %s, by their operator or a drain of their node; delete a DaemonSet's pod while its node is drained:"
                   .formatted(when),
               PodInfo.workloads(pods.left())));
     }
     return notes;
+  }
+
+  /// The old CA can't be brought back, and these pods may trust no other.
+  static Optional<Refusal> beforeTheDrop(ApiPods pods) {
+    return Optional.of(pods.left().stream().filter(pod -> !pod.node().isEmpty()).toList())
+        .filter(left -> !left.isEmpty())
+        .map(left ->
+            new Refusal(
+                Code.ROTATION,
+                "these pods ask the API and have not restarted since round 1, so they may lose it:"
+                    + Many.lines(PodInfo.workloads(left)),
+                Next.words("restart them, by their operator or a drain of their node")
+                    .thenApply()
+                    .then(
+                        left.stream().anyMatch(pod -> !pod.scratch().isEmpty())
+                            ? Next.applyWith("--delete-emptydir-data")
+                                .as("evicts those with emptyDir volumes")
+                            : Next.none())
+                    .then(
+                        Next.applyWith("--accept-old-pods")
+                            .as("if they reload the CA, or can do without the API"))));
   }
 
   static Optional<Note> afterAnExpiry(ApiPods pods) {

@@ -10,8 +10,14 @@ import java.util.Set;
 /// @param back whether the old one is to stay after all
 /// @param finish whether the one that is not in use may go
 /// @param without workers and nodes that a round may end without
+/// @param oldPods whether `--finish` may lock out pods that were not restarted
 public record RotationRequest(
-    Rotated what, boolean back, boolean finish, Set<String> without, Eviction eviction) {
+    Rotated what,
+    boolean back,
+    boolean finish,
+    Set<String> without,
+    Eviction eviction,
+    boolean oldPods) {
 
   public RotationRequest {
     without = Set.copyOf(without);

@@ -96,6 +96,7 @@ public final class Rounds {
   private final Rotating rotating;
   private final List<Pair> holders;
   private final Workers workers;
+  private final RenewalTimers timers;
   private final StepList steps = new StepList();
   private final List<Note> notes = new ArrayList<>();
 
@@ -130,6 +131,7 @@ public final class Rounds {
             .filter(host -> wanted.what().concernsWorkers() && takesPart(host))
             .toList();
     this.workers = Workers.of(spec, survey);
+    this.timers = new RenewalTimers(survey, core(), rotation);
     this.holders = rotating.holders();
     this.awaited = unread.stream().filter(host -> !wanted.without().contains(host)).toList();
     this.absent = unread.stream().filter(wanted.without()::contains).toList();
@@ -201,6 +203,7 @@ public final class Rounds {
           new TrustAction.Begin(wanted.what(), rotation.back()),
           "so any run can go on");
     }
+    last = timers.suspend(steps.in(Phase.TRUST), last);
     keys();
     boolean finishing = wanted.finish() || !rotation.canTurn();
     for (Stage stage : rotating.stages()) {
@@ -429,6 +432,7 @@ public final class Rounds {
       if (isAhead(Stage.LATE)) {
         gate(Stage.LATE);
       }
+      last = timers.resume(steps.in(Phase.DROP_REST), last);
       notes.add(
           new Note(
               "locked out, until they work again and this mends them: " + Many.names(absent),
@@ -451,6 +455,7 @@ public final class Rounds {
                         "nothing needs them",
                         before))
             .toList();
+    last = timers.resume(steps.in(Phase.DROP_REST), last);
     once(Phase.DROP_REST, new TrustAction.End(wanted.what()), "the rotation is over");
   }
 
@@ -464,6 +469,12 @@ public final class Rounds {
             .or(() ->
                 rotating
                     .holdsTheEnd()
+                    .or(() ->
+                        PodRestarts.beforeTheDrop(found.pods())
+                            .filter(_ ->
+                                wanted.what() == Rotated.CA
+                                    && !rotation.back()
+                                    && !wanted.oldPods()))
                     .filter(_ -> wanted.finish() && rotation.reached() == Stage.READY));
     if (held.isPresent()) {
       return Plan.refused(held.get());

@@ -7,6 +7,7 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,7 +33,9 @@ public record DisturbedNodes(
   /// @param nodes by inventory name
   /// @param restartedPods the pods of a {@link TrustAction.RestartPods}
   public static DisturbedNodes of(
-      Plan plan, Function<String, Optional<Node>> nodes, Supplier<List<PodInfo>> restartedPods) {
+      Plan plan,
+      Function<String, Optional<Node>> nodes,
+      Function<Eviction, List<PodInfo>> restartedPods) {
     Set<String> turns = new LinkedHashSet<>();
     Set<String> removed = new LinkedHashSet<>();
     Set<String> restarted = new LinkedHashSet<>();
@@ -54,9 +56,14 @@ public record DisturbedNodes(
         Stream.concat(turns.stream().map(Set::of), Stream.of(removed).filter(it -> !it.isEmpty()))
             .toList(),
         List.copyOf(restarted),
-        plan.steps().stream().anyMatch(step -> step.action() instanceof TrustAction.RestartPods)
-            ? restartedPods.get()
-            : List.of(),
+        plan.steps().stream()
+            .flatMap(step ->
+                step.action() instanceof TrustAction.RestartPods pods
+                    ? Stream.of(pods.eviction())
+                    : Stream.empty())
+            .findFirst()
+            .map(restartedPods)
+            .orElse(List.of()),
         plan.steps().stream().anyMatch(step -> step.action() instanceof Action.Join));
   }
 

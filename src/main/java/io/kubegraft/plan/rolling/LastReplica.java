@@ -19,9 +19,11 @@ public final class LastReplica {
   /// Whether a restart of this kubelet marks pods with a probe as not ready until it has probed
   /// them.
   public static boolean resetsReadiness(Node node) {
-    return Minor.in(node.kubeletVersion())
-        .filter(it -> it.compareTo(KEEPS_READINESS) >= 0)
-        .isEmpty();
+    return resetsReadiness(node.kubeletVersion());
+  }
+
+  public static boolean resetsReadiness(String kubeletVersion) {
+    return Minor.in(kubeletVersion).filter(it -> it.compareTo(KEEPS_READINESS) >= 0).isEmpty();
   }
 
   /// Whether a pod may be evicted only to spread its workload: it has no data to lose or to move.

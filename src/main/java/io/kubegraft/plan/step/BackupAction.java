@@ -68,7 +68,7 @@ public sealed interface BackupAction extends Action {
   /// Makes a member's new data beside those that it runs with.
   ///
   /// @param bump by how much the revision is raised
-  /// @param kept keys that stay as they are now
+  /// @param kept keys that stay as they are now: one that is absent now stays absent
   record Stage(MemberData.RestoreMark mark, long bump, List<String> kept) implements BackupAction {
     @Override
     public Handling handling() {
@@ -94,7 +94,34 @@ public sealed interface BackupAction extends Action {
     }
   }
 
+  /// A kubelet that finds a pod gone from the API gives it one second, and starts the pod of the
+  /// backup beside it.
+  ///
+  /// @param kept the UIDs of the node's pods that the backup has
+  record StopPods(List<String> kept) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("stop-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "if it has pods that are newer than the backup, stop the kubelet, then these pods with their grace period";
+    }
+
+    /// The API is away by then, and one node must not keep it away.
+    @Override
+    public boolean setsAside(Code failure) {
+      return true;
+    }
+  }
+
   record Swap(String token) implements BackupAction {
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return true;
+    }
+
     @Override
     public Handling handling() {
       return new Handling("etcd-swap", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
@@ -160,7 +187,7 @@ public sealed interface BackupAction extends Action {
     public String inWords() {
       return "restart "
           + (kubelet ? "the kubelet and " : "")
-          + "kube-proxy, and wait until the node reports";
+          + "kube-proxy, and wait until the node, its DaemonSets' pods and its DNS pods are ready";
     }
 
     @Override

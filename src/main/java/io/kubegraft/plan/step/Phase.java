@@ -46,6 +46,7 @@ public enum Phase {
   BACKUP("Backup", false),
   RESTORE_STAGE("The backup, beside each member's data", true),
   RESTORE_STOP("Control planes stop", true),
+  RESTORE_PODS("Pods that are newer than the backup stop", true),
   RESTORE_ETCD("etcd goes back", true),
   RESTORE_START("Control planes start", true),
   RESTORE_NODES("Nodes read the cluster anew", true),

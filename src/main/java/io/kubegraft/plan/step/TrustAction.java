@@ -317,6 +317,19 @@ public sealed interface TrustAction extends Action {
     }
   }
 
+  /// Kubespray's timer runs `kubeadm certs renew`, which must not happen during a rotation of a CA.
+  record RenewalTimer(boolean suspend) implements TrustAction {
+    @Override
+    public Handling handling() {
+      return new Handling("renewal-timer", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return (suspend ? "suspend" : "resume") + " k8s-certs-renew.timer";
+    }
+  }
+
   record End(Rotated what) implements TrustAction {
     @Override
     public Handling handling() {

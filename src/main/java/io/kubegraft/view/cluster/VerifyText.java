@@ -115,6 +115,9 @@ public final class VerifyText {
     if (attempts.isEmpty()) {
       return "–";
     }
+    if (no.isEmpty() && yes.size() > 2) {
+      return "all " + yes.size() + " tried";
+    }
     return Names.list(yes) + (yes.isEmpty() || no.isEmpty() ? "" : "; NOT " + Names.list(no));
   }
 

@@ -106,3 +106,22 @@ mark() {
   sync $marks 2>/dev/null || sync
 }
 unmark() { for name; do rm -f "$marks/$name"; done; }
+
+timer=k8s-certs-renew.timer
+
+# suspend_timer MARK. Disabled too, or a boot would start it.
+suspend_timer() {
+  if systemctl is-enabled --quiet $timer; then mark "$1.enabled"; fi
+  mark "$1"
+  systemctl disable --quiet --now $timer
+}
+
+# resume_timer MARK. A run that it has missed is skipped: all control planes would restart their servers at once.
+resume_timer() {
+  if systemctl cat $timer >/dev/null 2>&1; then
+    touch -c /var/lib/systemd/timers/stamp-$timer
+    [ ! -e "$marks/$1.enabled" ] || systemctl enable --quiet $timer
+    systemctl start $timer
+  fi
+  unmark "$1.enabled" "$1"
+}

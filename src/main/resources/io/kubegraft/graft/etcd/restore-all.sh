@@ -15,7 +15,7 @@ reach() {
   sync "$marks"
 }
 
-# stage KEY…: these keys are saved as they are now.
+# stage KEY…: these keys are saved as they are now; an absent one has the value `-`.
 stage() {
   : "${snapshot?}" "${backup?}" "${token?}" "${peers?}" "${revision?}" "${undo?}" "${bump?}"
   etcd_copy
@@ -31,6 +31,7 @@ stage() {
   mkdir -p "$marks"
   for key; do
     said=$(ask get -w json -- "$key")
+    case $said in *'"kvs"'*) ;; *) echo "$(printf %s "$key" | base64 | tr -d '\n') -" >>"$marks/kept" ;; esac
     echo "$said" | sed -n 's/.*"key":"\([^"]*\)".*"value":"\([^"]*\)".*/\1 \2/p' >>"$marks/kept"
   done
   printf 'backup %s\ntoken %s\npeers %s\nrevision %s\nundo %s\n' "$backup" "$token" "$peers" "$revision" "$undo" >"$marks/mark"
@@ -84,7 +85,8 @@ settle() {
   for key; do ask del -- "$key" >/dev/null; done
   [ -e "$marks/kept" ] || return 0
   while read -r key value; do
-    echo "$value" | base64 -d | ask put -- "$(echo "$key" | base64 -d)" >/dev/null
+    key=$(echo "$key" | base64 -d)
+    if [ "$value" = - ]; then ask del -- "$key"; else echo "$value" | base64 -d | ask put -- "$key"; fi >/dev/null
   done <"$marks/kept"
   rm "$marks/kept"
 }

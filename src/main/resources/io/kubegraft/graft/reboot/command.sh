@@ -26,7 +26,7 @@ begin() {
   ln -s "/var/log/kubegraft/run-$(date -u +%Y%m%dT%H%M%SZ).log" "$state/log"
   : >>"$state/log"
   # Nobody can answer dpkg's question about a changed file of settings: the host's own stays.
-  echo 'Dpkg::Options { "--force-confdef"; "--force-confold"; };' >"$state/apt.conf"
+  echo 'Dpkg::Options { "--force-confdef"; "--force-confold"; }; DPkg::Lock::Timeout "600";' >"$state/apt.conf"
   chmod a+rX "$state" "$state/apt.conf"
   { with_proxy env | grep -iE '^[a-z]*_proxy=' || :; printf '%s\n' HOME=/root DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 "APT_CONFIG=$state/apt.conf"; } >"$state/variables"
   echo "rm $state/variables; sh $state/command >>$state/log 2>&1; echo \$? >$state/exit" >"$state/unit"

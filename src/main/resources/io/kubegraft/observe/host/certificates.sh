@@ -134,9 +134,7 @@ END
 # signers CA: a rotation knows what to do only if the controller manager signs with that file, and nobody else does.
 signers() {
   if systemctl is-active --quiet k8s-certs-renew.timer 2>/dev/null; then
-    for what in ca front-proxy-ca; do
-      fact obstacle $what "a timer may run kubeadm meanwhile: systemctl stop k8s-certs-renew.timer, and start it afterwards"
-    done
+    fact mark renewal-timer.active
   fi
   for name in '' kubelet-client- kubelet-serving- kube-apiserver-client- legacy-unknown-; do
     file=$(pod_flag kube-controller-manager "cluster-signing-${name}cert-file")

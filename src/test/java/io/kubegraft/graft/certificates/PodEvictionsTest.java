@@ -129,6 +129,16 @@ class PodEvictionsTest extends AgainstFakeApi {
   }
 
   @Test
+  void aPodWithAnEmptyDirIsOnlyNamedUnlessItsDataMayGo() {
+    pod("a", "prometheus", "StatefulSet", false, TOKEN + ", {\"name\": \"db\", \"emptyDir\": {}}");
+    pod("a", "logs", "DaemonSet", false, TOKEN + ", {\"name\": \"buffer\", \"emptyDir\": {}}");
+    pod("a", "web", "ReplicaSet", false, TOKEN);
+
+    assertThat(evict()).contains("yourself: a/logs, a/prometheus");
+    assertThat(evicted).containsExactly("a/web");
+  }
+
+  @Test
   void aRoleOfEverybodyWhoLogsInRestartsNoPod() {
     roleFor("system:authenticated");
     pod("shop", "db", "StatefulSet", false, TOKEN);

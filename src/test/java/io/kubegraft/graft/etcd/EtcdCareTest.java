@@ -87,13 +87,16 @@ class EtcdCareTest {
     hosts.etcdctl(
         1,
         "version; for t in 1 2 3 4 5 6; do { echo; seq -f \"put /registry/pods/a/$t-%g x\" 100; echo; echo; } | etcdctl txn; done");
+    hosts.etcdctl(1, "put /registry/minions/gone old");
     Path file = backUp("20260101T000000Z");
     BackupContents backup = BackupReader.inspect(file, KEY);
-    assertThat(backup.stored().counts()).isEqualTo(Map.of("namespaces", 1L, "pods", 600L));
+    assertThat(backup.stored().counts())
+        .isEqualTo(Map.of("namespaces", 1L, "nodes", 1L, "pods", 600L));
     assertThat(MemberDataProbe.keys(host)).contains(backup.stored());
     assertThat(backup.hostFiles())
         .contains("hosts/k8s-node1/etc/ssl/etcd/ssl/ca-key.pem", "hosts/k8s-node1/etc/etcd.env")
         .noneMatch(name -> name.contains("/tmp/"));
+    hosts.etcdctl(1, "del /registry/minions/gone");
     hosts.etcdctl(
         1, "del /registry/namespaces/shop; printf 'a\\0b\\n' | etcdctl put /registry/minions/new");
 
@@ -108,7 +111,9 @@ class EtcdCareTest {
             MemberData.Stage.STAGED);
     restore.send(
         new BackupAction.Send(file.toString(), mark.backup(), backup.snapshotBytes()), KEY, SILENT);
-    restore.stage(new BackupAction.Stage(mark, 0, List.of("/registry/minions/new")), SILENT);
+    restore.stage(
+        new BackupAction.Stage(mark, 0, List.of("/registry/minions/new", "/registry/minions/gone")),
+        SILENT);
     assertThat(MemberDataProbe.read(host).orElseThrow().restore()).contains(mark);
     assertThatThrownBy(() -> restore.swap(new BackupAction.Swap("t2")))
         .hasMessageContaining("another restore");

@@ -314,6 +314,11 @@ public final class Keyring {
               storeAgain();
             }
           });
+      case TrustAction.RenewalTimer(boolean suspend) ->
+          List.of(
+              () -> host.marks.add(suspend ? HostTrust.TIMER_SUSPENDED : HostTrust.TIMER_ACTIVE),
+              () ->
+                  host.marks.remove(suspend ? HostTrust.TIMER_ACTIVE : HostTrust.TIMER_SUSPENDED));
       case TrustAction.Rewrite _ -> List.of(this::storeAgain);
       case TrustAction.Forget _ -> List.of(() -> host.copies = false);
       case TrustAction.End _ -> List.of(rotations::clear);

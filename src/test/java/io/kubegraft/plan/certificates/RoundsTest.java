@@ -14,6 +14,7 @@ import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;
@@ -67,8 +68,11 @@ class RoundsTest {
             keyring.what,
             all.contains("back"),
             all.contains("finish"),
-            all.stream().filter(it -> !it.matches("back|finish")).collect(Collectors.toSet()),
-            EVICTION));
+            all.stream()
+                .filter(it -> !it.matches("back|finish|old-pods"))
+                .collect(Collectors.toSet()),
+            EVICTION,
+            all.contains("old-pods")));
   }
 
   private Plan run(String... options) {
@@ -313,6 +317,33 @@ class RoundsTest {
   }
 
   @Test
+  void theOldCaIsNotDroppedWhileAPodHasNotRestartedUnlessThatIsAccepted() {
+    keyring.pods =
+        ApiPods.of(
+            List.of(new ApiPods.Seen(pod("Cluster"), false, false, true, false, true, List.of())));
+    run();
+
+    assertThat(refusal(plan("finish"))).contains("have not restarted", "--accept-old-pods");
+
+    run("finish", "old-pods");
+    keyring.assertOnly("new");
+  }
+
+  @Test
+  void kubespraysTimerIsSuspendedBeforeTheFirstKeyAndResumedAtTheEnd() {
+    keyring.on(TWO).marks.add(HostTrust.TIMER_ACTIVE);
+
+    assertThat(Plans.before(run(), "new-key/" + ONE)).contains("renewal-timer/" + TWO);
+    assertThat(keyring.on(TWO).marks).doesNotContain(HostTrust.TIMER_ACTIVE);
+
+    run("finish");
+    assertThat(keyring.on(TWO).marks)
+        .contains(HostTrust.TIMER_ACTIVE)
+        .doesNotContain(HostTrust.TIMER_SUSPENDED);
+    assertThat(keyring.on(ONE).marks).doesNotContain(HostTrust.TIMER_ACTIVE);
+  }
+
+  @Test
   void aPodThatNobodyWouldMakeAgainIsAskedForBeforehand() {
     keyring.pods =
         ApiPods.of(List.of(new ApiPods.Seen(pod(""), false, false, true, false, true, List.of())));
@@ -323,6 +354,8 @@ class RoundsTest {
   @ParameterizedTest
   @CsvSource({
     "ReplicaSet, ending, true",
+    "ReplicaSet, new, true",
+    "ReplicaSet, old, false",
     "DaemonSet, ending, true",
     "StatefulSet, new, true",
     "StatefulSet, ending, false",
@@ -348,7 +381,7 @@ class RoundsTest {
     assertThat(run().steps())
         .filteredOn(step -> step.disrupts() instanceof Disruption.Evicts)
         .hasSize(evicted ? 1 : 0);
-    assertThat(notes(plan("finish")))
+    assertThat(notes(plan("finish", "old-pods")))
         .contains(evicted ? "a/budget" : "a/db")
         .doesNotContain(evicted ? "a/db" : "a/budget");
   }

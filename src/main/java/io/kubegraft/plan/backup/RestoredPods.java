@@ -1,0 +1,77 @@
+package io.kubegraft.plan.backup;
+
+import io.kubegraft.cluster.HostAnswers;
+import io.kubegraft.cluster.HostPods;
+import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.plan.step.Impact;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Note;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Which running pods a backup does not have. They are replaced by the pods that it has.
+///
+/// @param now empty if etcd does not serve: a pod is then known by its name alone
+record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostPods> running) {
+  /// `namespace/name` of the pods that are the same in the backup and now.
+  Set<String> unchanged() {
+    return then.of("pods").stream()
+        .filter(key -> now.filter(it -> !it.created(key).equals(then.created(key))).isEmpty())
+        .map(StoredKeys::name)
+        .collect(Collectors.toSet());
+  }
+
+  static List<String> uids(HostPods pods, Set<String> names) {
+    return pods.names().entrySet().stream()
+        .filter(pod -> names.contains(pod.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /// By workload. The pods of Jobs are left out: most have finished.
+  List<Impact> impacts() {
+    StoredKeys keys = now.orElse(then);
+    Set<String> jobs = Set.copyOf(keys.names("jobs"));
+    Set<String> workloads =
+        Stream.of("deployments", "statefulsets", "daemonsets")
+            .flatMap(kind -> keys.names(kind).stream())
+            .collect(Collectors.toSet());
+    Set<String> unchanged = unchanged();
+    return running.read().values().stream()
+        .flatMap(pods -> pods.names().values().stream())
+        .filter(pod -> !unchanged.contains(pod) && !jobs.contains(owner(pod)))
+        .map(pod ->
+            Stream.of(owner(pod), owner(owner(pod)))
+                .filter(workloads::contains)
+                .findFirst()
+                .orElse(pod))
+        .distinct()
+        .sorted()
+        .map(name ->
+            new Impact(
+                Impact.Kind.REPLACED,
+                name,
+                "their pods that are newer than the backup are stopped, and are down until those of the backup have started"))
+        .toList();
+  }
+
+  private static String owner(String name) {
+    return name.replaceFirst("-[^-/]+$", "");
+  }
+
+  Optional<Note> withoutCrictl() {
+    return Optional.of(
+            running.read().keySet().stream()
+                .filter(host -> !running.on(host).orElseThrow().hasCrictl())
+                .toList())
+        .filter(hosts -> !hosts.isEmpty())
+        .map(hosts ->
+            new Note(
+                "these hosts have no crictl, so their pods that are newer than the backup get one second to stop, while those of the backup start. Install crictl first to avoid that: "
+                    + Many.names(hosts)));
+  }
+}
