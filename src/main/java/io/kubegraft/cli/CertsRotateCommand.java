@@ -74,7 +74,7 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
   @Option(
       names = "--accept-old-pods",
       description =
-          "With ca --finish: continue although pods that were not restarted may lose the API.")
+          "With --finish: continue although pods that were not restarted may lose the API.")
   private boolean acceptOldPods;
 
   @Mixin private DrainOptions pods = new DrainOptions();

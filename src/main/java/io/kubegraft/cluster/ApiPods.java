@@ -74,10 +74,12 @@ public record ApiPods(
   }
 
   /// Leaves pods with emptyDir volumes to the operator, who can restart their containers instead.
+  /// Not the pod network, without which no other pod may start.
   ///
   /// @param deleted whether the operator allows their data to be deleted
   public ApiPods withScratch(boolean deleted) {
-    Predicate<PodInfo> goes = pod -> deleted || pod.scratch().isEmpty();
+    Predicate<PodInfo> goes =
+        pod -> deleted || pod.scratch().isEmpty() || ofNetwork.contains(pod.id());
     return new ApiPods(
         evictable.stream().filter(goes).toList(),
         ofNetwork,

@@ -13,6 +13,7 @@ import io.kubegraft.graft.etcd.OwnStore;
 import io.kubegraft.graft.etcd.SnapshotRestore;
 import io.kubegraft.graft.etcd.StandingAside;
 import io.kubegraft.graft.node.NodeRestart;
+import io.kubegraft.graft.node.RestoredNode;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
@@ -61,7 +62,10 @@ public final class OfflineWorkFactory {
       case BackupAction.Stage stage -> Work.of(progress -> member.stage(stage, progress));
       case BackupAction.Stop stop -> Work.of(_ -> new ControlPlanePause(host).stop(stop));
       case BackupAction.StopPods pods ->
-          Work.of(progress -> NodeRestart.stopPods(host, pods, progress));
+          Work.of(progress -> new RestoredNode(host).stopPods(pods, progress));
+      case BackupAction.AwaitPods pods ->
+          Work.of(progress ->
+              new RestoredNode(host).awaitPods(fleet.host(pods.through()), pods, progress));
       case BackupAction.Swap swap -> Work.of(_ -> member.swap(swap));
       case BackupAction.Start _ -> Work.of(_ -> member.start());
       case BackupAction.Settle settle -> Work.of(progress -> member.settle(settle, progress));

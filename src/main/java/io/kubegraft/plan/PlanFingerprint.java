@@ -67,7 +67,7 @@ public record PlanFingerprint(List<Item> steps, List<String> refused, List<Out> 
           List.of(stage.mark().backup(), stage.mark().peers(), stage.bump(), stage.kept());
       case BackupAction.Swap _ -> List.of();
       // Pods come and go all the time.
-      case BackupAction.StopPods _ -> List.of();
+      case BackupAction.StopPods _, BackupAction.AwaitPods _ -> List.of();
       case BackupAction.Take take when take.stamp().isPresent() ->
           List.of(take.hosts(), take.folder(), take.series());
       default -> action;

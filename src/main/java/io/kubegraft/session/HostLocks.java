@@ -57,14 +57,15 @@ record HostLocks(Fleet fleet, List<String> hosts, List<String> controlPlanes) im
     }
     LateLock lease = new LateLock(fleet, controlPlanes, name, over);
     return new RunLock() {
-      /// A host that has died takes its file with it, which is no reason to stop.
       @Override
       public Optional<String> lost() {
-        List<String> lost = files.stream().flatMap(file -> file.lost().stream()).toList();
+        // A host that has died is no reason to stop, and must not slow down every step: only its
+        // renewer keeps trying.
+        long held = files.stream().filter(file -> file.held() && file.lost().isEmpty()).count();
         return files.stream()
             .flatMap(file -> file.takenOver().stream())
             .findFirst()
-            .or(() -> lost.stream().findFirst().filter(_ -> lost.size() == files.size()))
+            .or(() -> files.stream().findFirst().filter(_ -> held == 0).flatMap(ClusterLock::lost))
             .or(lease::lost);
       }
 

@@ -81,6 +81,7 @@ record CareEffects(ModelCluster cluster, Machine host, Runnable healthGate) {
               () -> host.kubeletRuns = true,
               () -> host.stoppedForRestore = false,
               () -> host.remembers = cluster.members.getFirst().host.history);
+      case BackupAction.AwaitPods _ -> List.of(() -> assertThat(host.kubeletRuns).isTrue());
       case BackupAction.End _ -> List.of(() -> host.restore = Optional.empty());
     };
   }

@@ -145,6 +145,8 @@ class SiteIT {
           "k8s-node1",
           "k8s-node6",
           "--delete-emptydir-data",
+          // The new host has no image of it.
+          "--accept-downtime=kube-system/metrics-server",
           "--yes",
           "-i",
           inventory(FOUR));

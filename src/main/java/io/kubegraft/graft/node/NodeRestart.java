@@ -1,8 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.HostPods;
 import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Reported;
 import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -19,38 +17,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /// Restarts a node's kubelet and kube-proxy after a restore: both remember what etcd no longer
 /// knows. The Node object is from the past, so only what is newer than the restart proves anything.
 public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode action) {
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final String MARK = "/var/lib/kubegraft/marks/" + HostPods.KUBELET_STOPPED;
   private static final String PROXY = "kube-system/kube-proxy";
-
-  /// Before the restore. The kubelet stays stopped until {@link #restart}.
-  public static String stopPods(Host host, BackupAction.StopPods action, Progress progress) {
-    progress.at("stopping the pods that are newer than the backup");
-    Script script =
-        Script.of("stop the newer pods", "graft/node/stop-pods.sh")
-            .with("mark", MARK)
-            .arguments(action.kept());
-    return "containers stopped: " + Reported.word(host.must(script, Duration.ofHours(1)).strip());
-  }
 
   public String restart(Progress progress) {
     String node = action.nodeName();
+    if (action.kubelet()) {
+      new Components(host).restartKubelet();
+    }
+    Instant since =
+        Instant.ofEpochSecond(
+            Long.parseLong(host.must("rm -f " + RestoredNode.MARK + "; date +%s", LIMIT).strip()));
     Waiting waiting = new Waiting(LIMIT, Duration.ofSeconds(1), progress);
     try (LiveCluster cluster = LiveCluster.on(controlPlane)) {
       KubeApi api = cluster.api();
-      Set<String> daemonSets = api.daemonPodsOn(node).ready();
-      if (action.kubelet()) {
-        new Components(host).restartKubelet();
-      }
-      Instant since =
-          Instant.ofEpochSecond(
-              Long.parseLong(host.must("rm -f " + MARK + "; date +%s", LIMIT).strip()));
       // The pod stays: a webhook that only kube-proxy's rules lead to could not admit another.
       host.must(
           Script.of("end kube-proxy", "observe/host/processes.sh")
@@ -87,29 +71,8 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
                   : Optional.of(node + " has no new kube-proxy that is ready"),
           Code.NODE_NOT_READY,
           Next.kubectl("-n kube-system describe daemonset kube-proxy"));
-      waiting.until(
-          () ->
-              new Components(host).unstable(Components.KUBELET).or(() -> unready(api, daemonSets)),
-          Code.NODE_NOT_READY,
-          Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + node));
       return proxied ? "Ready, with a new kube-proxy" : "Ready";
     }
-  }
-
-  /// @param daemonSets whose pod was ready at the time of the backup
-  private Optional<String> unready(KubeApi api, Set<String> daemonSets) {
-    String node = action.nodeName();
-    return Stream.concat(
-            api.daemonPodsOn(node).waiting().keySet().stream().filter(daemonSets::contains),
-            api.workloads().dnsPods().stream()
-                .filter(it ->
-                    it.pod().node().equals(node)
-                        && !it.ready()
-                        && !it.terminating()
-                        && !it.pod().ended())
-                .map(it -> it.pod().workload()))
-        .findFirst()
-        .map(name -> "the pod of %s on %s is not ready".formatted(name, node));
   }
 
   private List<Pods.Daemon> proxies(KubeApi api) {

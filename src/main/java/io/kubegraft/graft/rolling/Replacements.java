@@ -41,9 +41,9 @@ public final class Replacements {
   }
 
   /// Waits until each is as ready as before. With one node less, a workload may have no place for a
-  /// pod any more: pods that the scheduler has rejected are not waited for, except for the last
-  /// one.
+  /// pod any more, so pods that the scheduler has rejected are not waited for.
   public void await(Next rollBack, Work.Progress progress) {
+    boolean any = !readyBefore.isEmpty();
     Optional<String> timeout =
         Waiting.exactly(Duration.ofSeconds(terms.seconds()), PAUSE, progress)
             .eager()
@@ -64,6 +64,9 @@ public final class Replacements {
               .then(rollBack)
               .then(WorkloadPolicy.override(names())));
     }
+    if (any) {
+      WorkloadGate.awaitPropagation();
+    }
   }
 
   private List<String> names() {
@@ -78,7 +81,7 @@ public final class Replacements {
           List<PodState> pods = api.workloads().pods(pod, workload, _ -> false);
           long placeless = pods.stream().filter(PodState::unschedulable).count();
           return pods.stream().filter(PodState::ready).count()
-              >= Math.min(wanted, Math.max(1, workload.wanted() - placeless));
+              >= Math.min(wanted, workload.wanted() - placeless);
         })
         .orElse(true);
   }

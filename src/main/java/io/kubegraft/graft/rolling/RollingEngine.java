@@ -90,7 +90,11 @@ public final class RollingEngine {
     // After these, components are expected to be down until later steps.
     boolean repairs =
         action instanceof CertificateAction.Reviving || action instanceof StoreAction.SetAside;
-    if (repairs || !(joins || step.drains() || step.restartsComponents())) {
+    if (repairs
+        || !(joins
+            || step.drains()
+            || action instanceof TurnAction.Cordon
+            || step.restartsComponents())) {
       return work;
     }
     return new Work() {
@@ -137,7 +141,11 @@ public final class RollingEngine {
           Optional<Node> found = api.nodes().named(node).filter(it -> it.ready().isHealthy());
           boolean restarts =
               step.restartsKubelet() && found.filter(it -> !isInTurn(it)).isPresent();
-          Optional<Hold> outage = step.drains() || restarts ? outage(node) : Optional.empty();
+          // A node's turn begins with its cordon: a hold after that would leave it cordoned.
+          boolean begins =
+              (step.drains() || step.action() instanceof TurnAction.Cordon)
+                  && found.filter(RollingEngine::isInTurn).isEmpty();
+          Optional<Hold> outage = begins || restarts ? outage(node) : Optional.empty();
           return outage.or(() ->
               restarts && found.filter(LastReplica::resetsReadiness).isPresent()
                   ? gate.admitRestart(node, now)

@@ -4,7 +4,9 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.PodState;
 import io.kubegraft.cluster.Workload;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.observe.call.Calls;
 import io.kubegraft.plan.rolling.LastReplica;
 import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.plan.step.WorkloadTerms;
@@ -21,6 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -34,6 +38,8 @@ public final class WorkloadGate {
 
   /// The scheduler prefers another node, but may choose the same one.
   private static final int MOST_MOVES = 3;
+
+  private static final int READERS = 16;
 
   private final KubeApi api;
   private final WorkloadTerms terms;
@@ -76,7 +82,11 @@ public final class WorkloadGate {
           workload
               .flatMap(it -> {
                 List<PodState> pods = pods(pod, it, other -> other.id().equals(pod.id()));
-                return hold(pod, it, LastReplica.forbidsEviction(it, pods, pod, restarting));
+                // Only its eviction makes room for a replacement of a pod that is not ready.
+                return pods.stream()
+                        .anyMatch(other -> other.pod().id().equals(pod.id()) && !other.ready())
+                    ? Optional.<Hold>empty()
+                    : hold(pod, it, LastReplica.forbidsEviction(it, pods, pod, restarting));
               })
               .or(() -> request(pod));
       if (hold.isEmpty() && workload.filter(Workload::surged).isPresent()) {
@@ -91,20 +101,16 @@ public final class WorkloadGate {
   /// @param now whether it restarts right away if nothing holds it. Its pods then count as not
   ///   ready until {@link #restarted}.
   Optional<Hold> admitRestart(String node, boolean now) {
+    if (!now) {
+      List<Exposed> exposed = exposedOn(node);
+      return exclusively(() -> restartHold(exposed));
+    }
     return exclusively(() -> {
-      Map<String, PodInfo> examples = new TreeMap<>();
-      api.pods().statesOn(node).stream()
-          .filter(it -> it.ready() && it.probed() && terms.protects(it.pod().workload()))
-          .forEach(it -> examples.put(it.pod().workload(), it.pod()));
-      List<Hold> holds =
-          examples.values().stream()
-              .flatMap(
-                  pod -> api.workloads().owning(pod).flatMap(it -> restartHold(pod, it)).stream())
-              .toList();
-      if (now && holds.isEmpty()) {
+      Optional<Hold> hold = restartHold(exposedOn(node));
+      if (hold.isEmpty()) {
         restarting.add(node);
       }
-      return holds.stream().findFirst();
+      return hold;
     });
   }
 
@@ -112,19 +118,68 @@ public final class WorkloadGate {
     restarting.remove(node);
   }
 
-  private Optional<Hold> restartHold(PodInfo pod, Workload workload) {
-    Predicate<PodInfo> onNode = other -> other.node().equals(pod.node());
-    List<PodState> pods = pods(pod, workload, onNode);
-    boolean forbidden = LastReplica.forbidsRestart(workload, pods, pod.node(), restarting);
-    if (forbidden
-        && LastReplica.isMovable(pod)
-        && pods.size() >= workload.wanted()
-        && pods.stream().allMatch(it -> it.ready() && onNode.test(it.pod()))
-        && moves.getOrDefault(workload.fullName(), 0) < MOST_MOVES
-        && evict(pod).isEmpty()) {
-      moves.merge(workload.fullName(), 1, Integer::sum);
+  /// A workload that a kubelet's restart would affect, with one of its pods on that node.
+  private record Exposed(PodInfo pod, Workload workload, List<PodState> pods) {}
+
+  /// Read in parallel: a node may have a hundred workloads, and other steps wait meanwhile.
+  private List<Exposed> exposedOn(String node) {
+    Map<String, PodInfo> examples = new TreeMap<>();
+    api.pods().statesOn(node).stream()
+        .filter(it -> it.ready() && it.probed() && terms.protects(it.pod().workload()))
+        .forEach(it -> examples.put(it.pod().workload(), it.pod()));
+    try (var threads = Executors.newFixedThreadPool(READERS, Thread.ofVirtual().factory())) {
+      List<Future<Optional<Exposed>>> reads =
+          examples.values().stream()
+              .map(pod ->
+                  threads.submit(() ->
+                      api.workloads()
+                          .owning(pod)
+                          .map(it ->
+                              new Exposed(
+                                  pod, it, pods(pod, it, other -> other.node().equals(node))))))
+              .toList();
+      return reads.stream().flatMap(read -> Calls.get(read).stream()).toList();
     }
-    return hold(pod, workload, forbidden);
+  }
+
+  private Optional<Hold> restartHold(List<Exposed> all) {
+    // Each is judged, so that all that must move do so at the same time.
+    List<Hold> holds =
+        all.stream()
+            .flatMap(it -> restartHold(it.pod(), it.workload(), it.pods()).stream())
+            .toList();
+    return holds.stream().findFirst();
+  }
+
+  private Optional<Hold> restartHold(PodInfo pod, Workload workload, List<PodState> pods) {
+    boolean forbidden = LastReplica.forbidsRestart(workload, pods, pod.node(), restarting);
+    if (!forbidden
+        || !LastReplica.isMovable(pod)
+        || pods.size() < workload.wanted()
+        || !pods.stream().allMatch(it -> it.ready() && it.pod().node().equals(pod.node()))) {
+      return hold(pod, workload, forbidden);
+    }
+    held.remove(workload.fullName());
+    Optional<String> stuck =
+        moves.getOrDefault(workload.fullName(), 0) < MOST_MOVES
+            ? evict(pod).map(refused -> "none can be evicted: " + refused.why())
+            : Optional.of("the scheduler puts each replacement there again");
+    Optional<Hold> hold = hold(pod, workload, true);
+    if (stuck.isEmpty()) {
+      moves.merge(workload.fullName(), 1, Integer::sum);
+      return hold;
+    }
+    return hold.map(it ->
+        new Hold(
+            "all pods of %s are on %s, and %s"
+                .formatted(workload.fullName(), pod.node(), stuck.get()),
+            it.look(),
+            it.protects()));
+  }
+
+  /// For a step that has waited for replacements, before the next one takes a pod away.
+  public static void awaitPropagation() {
+    Waiting.pause(PROPAGATION, "interrupted after the workloads were ready", Next.apply());
   }
 
   private List<PodState> pods(PodInfo any, Workload workload, Predicate<PodInfo> disturbed) {

@@ -108,9 +108,13 @@ public final class Workloads {
         .filter(it -> examples.containsKey(it.fullName()))
         .forEach(it -> found.put(it.fullName(), it));
     examples.forEach((name, pod) -> found.computeIfAbsent(name, _ -> owning(pod).orElse(null)));
-    return found.values().stream().noneMatch(it -> it.wanted() == 1 && it.allowsSurge())
-        ? new WorkloadSurvey(occupancy, found, Set.of(), Set.of())
-        : new WorkloadSurvey(occupancy, found, autoscaled(), exclusiveClaims());
+    return new WorkloadSurvey(
+        occupancy,
+        found,
+        found.values().stream().anyMatch(it -> it.wanted() == 1 && it.allowsSurge())
+            ? autoscaled()
+            : Set.of(),
+        pods.stream().anyMatch(pod -> !pod.claims().isEmpty()) ? exclusiveClaims() : Set.of());
   }
 
   private Set<String> autoscaled() {

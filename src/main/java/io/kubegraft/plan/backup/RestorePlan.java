@@ -404,6 +404,20 @@ public final class RestorePlan {
                       "else pods and rules stay that the API no longer knows",
                       serving));
         });
+    // Separate steps: a wait must not take the place of a kubelet that is still stopped.
+    List<String> replaced = begun.isPresent() ? List.of() : pods().replacedDaemonSets();
+    Map<String, Step> own =
+        all.stream().collect(Collectors.toMap(Step::host, step -> step, (_, later) -> later));
+    nodes()
+        .forEach((host, node) ->
+            all.add(
+                steps
+                    .in(Phase.RESTORE_NODES)
+                    .add(
+                        host,
+                        new BackupAction.AwaitPods(node, planes().getFirst(), replaced),
+                        "the cluster is not back while DNS or the pod network is down",
+                        List.of(StepList.of(own, host)))));
     return all;
   }
 

@@ -59,6 +59,11 @@ record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostP
         .toList();
   }
 
+  List<String> replacedDaemonSets() {
+    Set<String> daemonSets = Set.copyOf(then.names("daemonsets"));
+    return impacts().stream().map(Impact::name).filter(daemonSets::contains).toList();
+  }
+
   private static String owner(String name) {
     return name.replaceFirst("-[^-/]+$", "");
   }

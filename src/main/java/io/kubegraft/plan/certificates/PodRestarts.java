@@ -16,6 +16,7 @@ import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The step that restarts the pods which ask the API, by the rules of a drain.
 final class PodRestarts {
@@ -61,14 +62,19 @@ final class PodRestarts {
     return notes;
   }
 
-  /// The old CA can't be brought back, and these pods may trust no other.
-  static Optional<Refusal> beforeTheDrop(ApiPods pods) {
-    return Optional.of(pods.left().stream().filter(pod -> !pod.node().isEmpty()).toList())
+  /// What is dropped can't be brought back, and these pods may have nothing else.
+  ///
+  /// @param takesPart of a node's name; false for one that the rotation ends without
+  static Optional<Refusal> beforeTheDrop(ApiPods pods, Predicate<String> takesPart) {
+    return Optional.of(
+            pods.left().stream()
+                .filter(pod -> !pod.node().isEmpty() && takesPart.test(pod.node()))
+                .toList())
         .filter(left -> !left.isEmpty())
         .map(left ->
             new Refusal(
                 Code.ROTATION,
-                "these pods ask the API and have not restarted since round 1, so they may lose it:"
+                "these pods ask the API and have not restarted during the rotation, so they may lose it:"
                     + Many.lines(PodInfo.workloads(left)),
                 Next.words("restart them, by their operator or a drain of their node")
                     .thenApply()
@@ -79,7 +85,8 @@ final class PodRestarts {
                             : Next.none())
                     .then(
                         Next.applyWith("--accept-old-pods")
-                            .as("if they reload the CA, or can do without the API"))));
+                            .as(
+                                "if they reload the CA and their token, or can do without the API"))));
   }
 
   static Optional<Note> afterAnExpiry(ApiPods pods) {

@@ -10,6 +10,7 @@ import io.kubegraft.cluster.Rotation;
 import io.kubegraft.cluster.Rotation.Stage;
 import io.kubegraft.cluster.SharedKey;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
@@ -464,17 +465,18 @@ public final class Rounds {
   }
 
   private Plan done() {
+    Set<String> without =
+        wanted.without().stream()
+            .map(name -> spec.host(name).map(HostSpec::nodeName).orElse(name))
+            .collect(Collectors.toSet());
     Optional<Refusal> held =
         PodRestarts.refusal(steps.all(), found.pods(), wanted.eviction())
             .or(() ->
                 rotating
                     .holdsTheEnd()
                     .or(() ->
-                        PodRestarts.beforeTheDrop(found.pods())
-                            .filter(_ ->
-                                wanted.what() == Rotated.CA
-                                    && !rotation.back()
-                                    && !wanted.oldPods()))
+                        PodRestarts.beforeTheDrop(found.pods(), node -> !without.contains(node))
+                            .filter(_ -> !rotation.back() && !wanted.oldPods()))
                     .filter(_ -> wanted.finish() && rotation.reached() == Stage.READY));
     if (held.isPresent()) {
       return Plan.refused(held.get());

@@ -47,11 +47,13 @@ public record DisturbedNodes(
       } else if (step.restartsKubelet()) {
         nodes
             .apply(step.host())
-            .filter(node -> node.ready().isHealthy() && LastReplica.resetsReadiness(node))
+            .filter(node ->
+                !turns.contains(node.name())
+                    && node.ready().isHealthy()
+                    && LastReplica.resetsReadiness(node))
             .ifPresent(node -> restarted.add(node.name()));
       }
     }
-    restarted.removeAll(turns);
     return new DisturbedNodes(
         Stream.concat(turns.stream().map(Set::of), Stream.of(removed).filter(it -> !it.isEmpty()))
             .toList(),

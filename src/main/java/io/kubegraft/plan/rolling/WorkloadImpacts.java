@@ -6,6 +6,7 @@ import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.cluster.Workload;
 import io.kubegraft.cluster.WorkloadSurvey;
 import io.kubegraft.plan.node.Capacity;
+import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Impact.Kind;
 import io.kubegraft.plan.step.WorkloadPolicy;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +32,8 @@ public final class WorkloadImpacts {
   private final WorkloadPolicy policy;
   private final Map<String, Dependents.Volume> volumes = new HashMap<>();
 
-  /// The worst of each workload.
+  /// The worst of each workload, and its surge. Of two alike the later counts, which is an
+  /// eviction.
   private final Map<String, Impact> impacts = new TreeMap<>();
 
   private WorkloadImpacts(ClusterState state, WorkloadSurvey found, WorkloadPolicy policy) {
@@ -60,7 +61,7 @@ public final class WorkloadImpacts {
           group.stream().flatMap(node -> found.occupancy().on(node).stream()),
           (workload, pods) -> {
             if (drained) {
-              all.evicted(workload, pods, pods.stream().allMatch(stranded));
+              all.drained(workload, pods, stranded);
             } else if (workload.probed()) {
               all.restarted(workload, pods, stranded);
             }
@@ -70,7 +71,7 @@ public final class WorkloadImpacts {
         nodes.evicted().stream(),
         (workload, pods) -> {
           if (workload.wanted() == 1) {
-            all.evicted(workload, pods, false);
+            all.single(workload, pods.getFirst());
           }
         });
     return all.impacts.values().stream().sorted(Comparator.comparing(Impact::kind)).toList();
@@ -87,14 +88,30 @@ public final class WorkloadImpacts {
                 .ifPresent(it -> judge.accept(it, own)));
   }
 
-  private void evicted(Workload workload, List<PodInfo> pods, boolean stranded) {
-    if (stranded) {
+  private void drained(Workload workload, List<PodInfo> pods, Predicate<PodInfo> stranded) {
+    if (pods.stream().allMatch(stranded)) {
       add(Kind.NO_OTHER_NODE, workload, "down, because no other node can run their pods");
+    } else if (pods.stream().allMatch(Evictions::comesBack)) {
+      add(
+          Kind.NO_OTHER_NODE,
+          workload,
+          "may be down, because their pods tolerate the cordon and may return to the node");
+    } else if (pods.size() > 1 && shareExclusiveClaim(pods)) {
+      add(
+          Kind.NO_OTHER_NODE,
+          workload,
+          "down while the ReadWriteOnce volume that their pods share moves");
     } else if (workload.wanted() == 1) {
       single(workload, pods.getFirst());
     } else if (workload.ready() == 1) {
       degraded(workload);
     }
+  }
+
+  private boolean shareExclusiveClaim(List<PodInfo> pods) {
+    return claims(pods.getFirst())
+        .filter(found.exclusiveClaims()::contains)
+        .anyMatch(claim -> pods.stream().allMatch(pod -> claims(pod).anyMatch(claim::equals)));
   }
 
   private void single(Workload workload, PodInfo pod) {
@@ -172,10 +189,10 @@ public final class WorkloadImpacts {
   private void add(Kind kind, Workload workload, String what) {
     String name = workload.fullName();
     impacts.merge(
-        name,
+        kind == Kind.SURGED && !policy.accepted().contains(name) ? name + " surged" : name,
         policy.accepted().contains(name)
             ? new Impact(Kind.ACCEPTED, name, "may be down (--accept-downtime)")
             : new Impact(kind, name, what),
-        BinaryOperator.minBy(Comparator.comparing(Impact::kind)));
+        (earlier, later) -> earlier.kind().compareTo(later.kind()) < 0 ? earlier : later);
   }
 }

@@ -99,6 +99,9 @@ public sealed interface BackupAction extends Action {
   ///
   /// @param kept the UIDs of the node's pods that the backup has
   record StopPods(List<String> kept) implements BackupAction {
+    /// The API is down meanwhile, and some operators set grace periods of days.
+    public static final int LONGEST_SECONDS = 300;
+
     @Override
     public Handling handling() {
       return new Handling("stop-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
@@ -106,7 +109,8 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "if it has pods that are newer than the backup, stop the kubelet, then these pods with their grace period";
+      return "if it has pods that are newer than the backup, stop the kubelet, then these pods with their grace period (up to %d s)"
+          .formatted(LONGEST_SECONDS);
     }
 
     /// The API is away by then, and one node must not keep it away.
@@ -187,7 +191,7 @@ public sealed interface BackupAction extends Action {
     public String inWords() {
       return "restart "
           + (kubelet ? "the kubelet and " : "")
-          + "kube-proxy, and wait until the node, its DaemonSets' pods and its DNS pods are ready";
+          + "kube-proxy, and wait until the node reports";
     }
 
     @Override
@@ -199,6 +203,37 @@ public sealed interface BackupAction extends Action {
     @Override
     public boolean setsAside(Code failure) {
       return failure == Code.NODE_NOT_READY;
+    }
+  }
+
+  /// The last step of a node.
+  ///
+  /// @param through the control plane that is asked
+  /// @param replaced the workloads whose pods the restore replaces
+  record AwaitPods(String nodeName, String through, List<String> replaced) implements BackupAction {
+    @Override
+    public Handling handling() {
+      return new Handling("node-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "wait until its kubelet stays up, and its pods of cluster DNS and of replaced DaemonSets are ready";
+    }
+
+    @Override
+    public List<String> others() {
+      return List.of(through);
+    }
+
+    @Override
+    public boolean setsAside(Code failure) {
+      return failure == Code.NODE_NOT_READY;
+    }
+
+    @Override
+    public boolean takesTurn(boolean ofSameHost) {
+      return !ofSameHost;
     }
   }
 

@@ -54,6 +54,7 @@ public record WorkloadTerms(
   public boolean expects(String service, Collection<String> pods) {
     String namespace = service.substring(0, service.indexOf('/') + 1);
     return accepted.contains(service)
+        || announced.contains(service)
         || pods.stream()
             .map(pod -> pod.replaceFirst("-[^-]+$", ""))
             .flatMap(owner -> Stream.of(owner, owner.replaceFirst("-[^-]+$", "")))

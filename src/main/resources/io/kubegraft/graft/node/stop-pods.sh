@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # Stops the containers of all pods from the API, except those whose UIDs are the arguments. Each gets its pod's grace
-# period. The kubelet would start them again, so it is stopped first, and $mark says so. Prints how many there were.
-: "${mark?}"
+# period, up to $longest seconds. The kubelet would start them again, so it is stopped first, and $mark says so.
+# Prints how many there were.
+: "${mark?}" "${longest?}"
 . ../../observe/host/host-pods.sh
 set -e
 kept=" $* "
@@ -22,7 +23,8 @@ fi
 count=0
 for id in $found; do
   grace=$(crictl inspect "$id" | sed -n 's/^ *"io.kubernetes.pod.terminationGracePeriod": *"\([0-9]*\)".*/\1/p' | head -n 1)
-  crictl stop --timeout "${grace:-30}" "$id" >/dev/null &
+  [ "${grace:=30}" -le "$longest" ] || grace=$longest
+  crictl stop --timeout "$grace" "$id" >/dev/null &
   count=$((count + 1))
 done
 wait

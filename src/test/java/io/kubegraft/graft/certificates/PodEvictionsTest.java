@@ -132,10 +132,10 @@ class PodEvictionsTest extends AgainstFakeApi {
   void aPodWithAnEmptyDirIsOnlyNamedUnlessItsDataMayGo() {
     pod("a", "prometheus", "StatefulSet", false, TOKEN + ", {\"name\": \"db\", \"emptyDir\": {}}");
     pod("a", "logs", "DaemonSet", false, TOKEN + ", {\"name\": \"buffer\", \"emptyDir\": {}}");
-    pod("a", "web", "ReplicaSet", false, TOKEN);
+    pod("a", "cilium", "DaemonSet", true, TOKEN + ", {\"name\": \"tmp\", \"emptyDir\": {}}");
 
     assertThat(evict()).contains("yourself: a/logs, a/prometheus");
-    assertThat(evicted).containsExactly("a/web");
+    assertThat(evicted).containsExactly("a/cilium");
   }
 
   @Test

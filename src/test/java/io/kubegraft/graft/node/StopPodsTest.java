@@ -1,12 +1,14 @@
 package io.kubegraft.graft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kubegraft.cluster.HostPods;
 import io.kubegraft.graft.RootedHost;
+import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.HostPodsProbe;
 import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.problem.Operator;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +42,8 @@ class StopPodsTest {
   }
 
   private String stop(String... kept) {
-    return NodeRestart.stopPods(host, new BackupAction.StopPods(List.of(kept)), (_, _, _) -> {});
+    return new RestoredNode(host)
+        .stopPods(new BackupAction.StopPods(List.of(kept)), (_, _, _) -> {});
   }
 
   @Test
@@ -66,6 +69,9 @@ class StopPodsTest {
   void aContainerThatStillRunsIsAFailure() {
     host.file("/run/stuck", "");
 
-    assertThatThrownBy(() -> stop("2-2")).hasMessageContaining("still run: 1-1");
+    StepException failure = catchThrowableOfType(StepException.class, () -> stop("2-2"));
+
+    assertThat(failure).hasMessageContaining("still run: 1-1");
+    assertThat(failure.next().inWords(Operator.unknown())).doesNotContain("kubegraft");
   }
 }

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.cluster.PodInfo;
 import io.kubegraft.observe.api.AgainstFakeApi;
+import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.WorkloadPolicy;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -82,6 +84,24 @@ class WorkloadGateTest extends AgainstFakeApi {
     cluster.pod("shop", "a", "w1", false).pod("shop", "b", "w1", false);
 
     assertThat(gate.evict(first("w1"))).isEmpty();
+  }
+
+  @Test
+  void theHeldPodDoesNotHoldItsUnreadySibling() {
+    cluster.pod("shop", "b", "w1", false);
+
+    api.pods().on("w1").forEach(gate::evict);
+
+    assertThat(cluster.left()).containsExactly("shop-5d-a");
+  }
+
+  @Test
+  void aBudgetThatRefusesAMoveIsNamed() {
+    fake.refusing(call ->
+        Optional.of(new FakeApi.Refusal(429, 0, "a disruption budget"))
+            .filter(_ -> call.endsWith("/eviction")));
+
+    assertThat(gate.admitRestart("w1", false).orElseThrow().why()).contains("a disruption budget");
   }
 
   @Test

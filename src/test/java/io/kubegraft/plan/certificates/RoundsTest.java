@@ -325,6 +325,8 @@ class RoundsTest {
 
     assertThat(refusal(plan("finish"))).contains("have not restarted", "--accept-old-pods");
 
+    assertThat(plan("finish", pod("Cluster").node()).refusals()).isEmpty();
+
     run("finish", "old-pods");
     keyring.assertOnly("new");
   }

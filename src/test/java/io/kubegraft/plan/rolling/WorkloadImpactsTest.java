@@ -47,7 +47,7 @@ class WorkloadImpactsTest {
               traits.contains("claim") ? List.of("data") : List.of(),
               List.of(),
               POD,
-              Set.of(),
+              traits.contains("tolerant") ? Set.of("*") : Set.of(),
               Map.of(),
               traits.contains("pinned") ? Set.of(node) : Set.of()));
     }
@@ -74,7 +74,7 @@ class WorkloadImpactsTest {
         new DisturbedNodes(
             drain ? List.of(Set.of("w1")) : List.of(),
             drain ? List.of() : List.of("w1"),
-            List.of(),
+            disturbance.equals("rotate") ? pods : List.of(),
             traits.contains("successor")),
         cluster.state(),
         found,
@@ -97,6 +97,10 @@ class WorkloadImpactsTest {
           drain   | 1 | 1 | w1    | surge full       | NO_OTHER_NODE  | no other node
           drain   | 2 | 2 | w1 w1 | full             | NO_OTHER_NODE  | no other node
           drain   | 2 | 2 | w1 w1 | pinned successor | NO_OTHER_NODE  | no other node
+          drain   | 2 | 2 | w1 w1 | claim            | NO_OTHER_NODE  | volume that their pods share
+          drain   | 2 | 2 | w1 w1 | tolerant         | NO_OTHER_NODE  | tolerate the cordon
+          drain   | 1 | 1 | w1    | surge tolerant   | NO_OTHER_NODE  | tolerate the cordon
+          rotate  | 1 | 1 | w1    | -                | SINGLE_REPLICA | only pod is replaced
           drain   | 2 | 1 | w1 w2 | -                | DEGRADED       | --accept-downtime
           drain   | 2 | 1 | w1 w2 | accepted         | ACCEPTED       | may be down
           restart | 1 | 1 | w1    | -                | SINGLE_REPLICA | a few seconds
@@ -137,6 +141,13 @@ class WorkloadImpactsTest {
   void itSaysNothingOfOneThatStaysUpOrIsDownAlready(
       String disturbance, int wanted, int ready, String placement, String traits) {
     assertThat(impacts(disturbance, wanted, ready, placement, traits)).isEmpty();
+  }
+
+  @Test
+  void aRotationSurgesAWorkloadWhoseKubeletRestartsToo() {
+    assertThat(impacts("rotate", 1, 1, "w1", "surge"))
+        .extracting(Impact::kind)
+        .containsExactly(Impact.Kind.SINGLE_REPLICA, Impact.Kind.SURGED);
   }
 
   @Test
