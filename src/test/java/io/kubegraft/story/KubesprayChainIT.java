@@ -44,7 +44,7 @@ class KubesprayChainIT {
     try (Traffic _ = new Traffic(lab, state)) {
       assertThat(
               new Kubegraft(lab, state)
-                  .run("certs", "renew", "--yes", "-i", "examples/1-start.ini")
+                  .run("certs", "renew", "--expiring=366d", "--yes", "-i", "examples/1-start.ini")
                   .mustBeOk())
           .containsPattern("default/shop.*: no downtime")
           .contains("no outage seen");
