@@ -6,6 +6,7 @@ import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.etcd.FewHosts;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,17 @@ class StepSurveyTest {
 
     host.file("/proc/70/environ", "HTTPS_PROXY=http://proxy:3128\0NO_PROXY=10.0.0.0/24\0");
     assertThat(planned(moved).steps()).hasSize(1);
+  }
+
+  @Test
+  void aBackupIsRefusedOnAHostThatCouldNotRestoreItsSnapshot() {
+    Action backup =
+        new BackupAction.Take(
+            "c", "", List.of("cp-1"), "/b", "c", Optional.empty(), Optional.empty());
+    host.file("/etc/etcd.env", "");
+    host.tool("etcdctl", "echo 'etcdctl version: 3.6.4'");
+
+    assertThat(planned(backup).refusals().getFirst().what()).contains("etcdutl is missing");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.kubegraft.view.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cluster.Downtime;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
@@ -28,6 +29,7 @@ import io.kubegraft.view.run.RunLog;
 import io.kubegraft.view.text.Look;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +39,41 @@ class ProofTextTest {
   @Test
   void aGoodRunEndsWithTheNodesAndWhatWasDone() throws IOException {
     Golden.check("proof", text(proof(Story.oneWorker(), Next.none())));
+  }
+
+  @Test
+  void outagesAndUnmeasuredTimesAreInTheSummaryAndInJson() {
+    Instant at = Instant.EPOCH;
+    List<String> drain = List.of("drain/w1");
+    Proof proof =
+        proof(Story.oneWorker(), Next.none())
+            .with(
+                Optional.of(
+                    new Downtime(
+                        9,
+                        List.of(),
+                        List.of(
+                            new Downtime.Interval(
+                                "a/cache", at, at.plusSeconds(20), true, true, true, drain),
+                            new Downtime.Interval(
+                                "a/shop", at, at.plusSeconds(4), false, true, false, drain)),
+                        List.of(
+                            new Downtime.Interval(
+                                "",
+                                at,
+                                at.plusSeconds(7),
+                                true,
+                                true,
+                                false,
+                                List.of("reboot/cp"))))));
+
+    assertThat(text(proof).replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "a/shop over 4.0 s drain/w1 not announced, still down",
+            "a/cache 20.0 s drain/w1 announced",
+            "2 of 9 Services had an outage; Services were not measured for 7.0 s (reboot/cp)");
+    assertThat(ProofText.json(proof, Operator.unknown()).replaceAll("\\s+", ""))
+        .contains("\"millis\":4000,\"steps\":[\"drain/w1\"],\"service\":\"a/shop\",\"over\":false");
   }
 
   @Test
