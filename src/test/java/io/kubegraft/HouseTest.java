@@ -142,6 +142,15 @@ class HouseTest {
   /// Each subpackage, and those of its own package that it may use.
   static final Map<String, Set<String>> WINGS =
       Map.ofEntries(
+          entry("cluster.value", Set.of()),
+          entry("cluster.certificates", Set.of()),
+          entry("cluster.upgrade", Set.of()),
+          entry("cluster.backup", Set.of("cluster.value")),
+          entry("cluster.controlplane", Set.of("cluster.value")),
+          entry("cluster.host", Set.of("cluster.certificates")),
+          entry("cluster.node", Set.of("cluster.value", "cluster.host")),
+          entry("cluster.etcd", Set.of("cluster.value", "cluster.node")),
+          entry("cluster.rolling", Set.of("cluster.value", "cluster.node")),
           entry("plan.host", Set.of()),
           entry("plan.step", Set.of("plan.host")),
           entry("plan.role", Set.of("plan.host", "plan.step")),

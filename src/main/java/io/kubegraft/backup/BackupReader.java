@@ -2,10 +2,10 @@ package io.kubegraft.backup;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.BackupManifest;
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.backup.BackupManifest;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;

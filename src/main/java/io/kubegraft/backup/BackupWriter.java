@@ -1,8 +1,8 @@
 package io.kubegraft.backup;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.BackupManifest;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.backup.BackupManifest;
+import io.kubegraft.cluster.value.Reported;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.FileOutputStream;

@@ -3,7 +3,7 @@ package io.kubegraft.cli;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.backup.BackupReader;
-import io.kubegraft.cluster.BackupContents;
+import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.backup.BackUp;
 import io.kubegraft.plan.step.WorkloadPolicy;

@@ -1,7 +1,7 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.operation.certificates.Renew;
 import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.problem.Next;

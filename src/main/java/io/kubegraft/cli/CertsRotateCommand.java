@@ -1,6 +1,6 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.certificates.Rotated;
 import io.kubegraft.operation.certificates.Rotate;
 import io.kubegraft.plan.certificates.RotationRequest;
 import io.kubegraft.problem.Operator;

@@ -2,7 +2,7 @@ package io.kubegraft.cli;
 
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.backup.BackupReader;
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.certificates.Rotated;
 import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.InputException;

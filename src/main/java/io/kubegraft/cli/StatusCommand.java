@@ -1,7 +1,7 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
+import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.run.SharedSurvey;

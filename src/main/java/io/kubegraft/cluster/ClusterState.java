@@ -1,5 +1,13 @@
 package io.kubegraft.cluster;
 
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.kubegraft.cluster;
 
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.problem.Next;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.kubegraft.cluster;
 
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.node.PodNetwork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.kubegraft.diagram;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.plan.role.Endpoint;
 import java.net.URI;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.kubegraft.diagram;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.NameOrder;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import java.util.Comparator;

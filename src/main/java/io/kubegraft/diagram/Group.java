@@ -1,6 +1,6 @@
 package io.kubegraft.diagram;
 
-import io.kubegraft.cluster.NameOrder;
+import io.kubegraft.cluster.value.NameOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

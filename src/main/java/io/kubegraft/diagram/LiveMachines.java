@@ -1,11 +1,11 @@
 package io.kubegraft.diagram;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.etcd.EtcdFaultTolerance;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.ControlPlaneKeys;
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.observe.host.EncryptionFile;
 import io.kubegraft.remote.Host;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.call.ObserveException;

@@ -1,10 +1,10 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.Node;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.kubegraft.observe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.EndpointSlice;
+import io.kubegraft.cluster.rolling.EndpointSlice;
 import io.kubegraft.time.Deadline;
 import io.kubegraft.time.TimeLimits;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.Derived.Certificate;
+import io.kubegraft.cluster.controlplane.Derived.Certificate;
 import io.kubegraft.time.TimeLimits;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,12 +1,12 @@
 package io.kubegraft.observe;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.UnshownApiServers;
 import io.kubegraft.observe.call.ApiWords;

@@ -2,8 +2,8 @@ package io.kubegraft.observe;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.SingleServer.Exchange;
 import io.kubegraft.observe.call.ApiWords;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.kubegraft.observe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.Derived.Certificate;
+import io.kubegraft.cluster.controlplane.Derived.Certificate;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.observe.etcd.EtcdGateways;
 import io.kubegraft.remote.Host;
 import io.kubegraft.time.TimeLimits;

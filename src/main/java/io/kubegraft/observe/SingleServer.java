@@ -1,6 +1,6 @@
 package io.kubegraft.observe;
 
-import io.kubegraft.cluster.Derived.Certificate;
+import io.kubegraft.cluster.controlplane.Derived.Certificate;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.Unanswered;
 import io.kubegraft.remote.Host;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;

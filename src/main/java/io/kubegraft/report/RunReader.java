@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kubegraft.cluster.Availability.Change;
 import io.kubegraft.cluster.Availability.Figures;
-import io.kubegraft.cluster.NameOrder;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.run.RunFolder;
 import java.io.IOException;
 import java.io.InputStream;

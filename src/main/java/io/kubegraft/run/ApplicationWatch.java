@@ -1,6 +1,6 @@
 package io.kubegraft.run;
 
-import io.kubegraft.cluster.Downtime;
+import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.observe.EndpointFeed;
 import io.kubegraft.plan.step.WorkloadTerms;

@@ -1,7 +1,7 @@
 package io.kubegraft.run;
 
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.plan.etcd.QuorumRule;

@@ -1,9 +1,9 @@
 package io.kubegraft.run;
 
-import io.kubegraft.cluster.Downtime;
-import io.kubegraft.cluster.Downtime.Interval;
-import io.kubegraft.cluster.EndpointSlice;
-import io.kubegraft.cluster.EndpointSlice.Endpoint;
+import io.kubegraft.cluster.rolling.Downtime;
+import io.kubegraft.cluster.rolling.Downtime.Interval;
+import io.kubegraft.cluster.rolling.EndpointSlice;
+import io.kubegraft.cluster.rolling.EndpointSlice.Endpoint;
 import io.kubegraft.observe.EndpointFeed;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.WorkloadTerms;

@@ -1,10 +1,10 @@
 package io.kubegraft.run;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EndpointUse;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.host.DiskProbe;
 import io.kubegraft.observe.host.NameProbe;

@@ -1,9 +1,9 @@
 package io.kubegraft.run;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Comparison;
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.Lack;
+import io.kubegraft.cluster.host.Comparison;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.Lack;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.host.ContentsProbe;
 import io.kubegraft.plan.host.Kernel;

@@ -1,7 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.WorkFactory;
 import io.kubegraft.graft.copy.CopyRoutes;

@@ -1,6 +1,6 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;

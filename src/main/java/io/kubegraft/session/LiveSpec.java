@@ -1,7 +1,7 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.LiveNode;

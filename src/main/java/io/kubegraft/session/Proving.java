@@ -1,10 +1,10 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Availability;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;

@@ -1,7 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.Availability;
-import io.kubegraft.cluster.Downtime;
+import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.inventory.ClusterSpec;

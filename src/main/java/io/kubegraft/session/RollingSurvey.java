@@ -1,10 +1,10 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Dependents;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Dependents;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.rolling.ApiImpact;

@@ -1,7 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.Staged;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.host.StageProbe;
 import io.kubegraft.plan.Plan;

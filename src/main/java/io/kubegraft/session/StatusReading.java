@@ -1,11 +1,11 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.StoreReport;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.StoreReport;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;
 import io.kubegraft.plan.controlplane.SingleEndpoint;

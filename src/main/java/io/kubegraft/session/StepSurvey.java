@@ -1,6 +1,6 @@
 package io.kubegraft.session;
 
-import io.kubegraft.cluster.WayToApi;
+import io.kubegraft.cluster.host.WayToApi;
 import io.kubegraft.graft.etcd.SnapshotTool;
 import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.observe.host.ProxiedProbe;

@@ -1,10 +1,10 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.StoreReport;
-import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.StoreReport;
+import io.kubegraft.cluster.etcd.StoreSize;
+import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.observe.etcd.EtcdStore;
 import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.plan.role.EtcdHosts;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.BackupManifest;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.backup.BackupManifest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

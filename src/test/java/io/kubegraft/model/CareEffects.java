@@ -2,10 +2,10 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.MemberData.Stage;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.MemberData.Stage;
+import io.kubegraft.cluster.host.RebootMark;
 import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.step.BackupAction;

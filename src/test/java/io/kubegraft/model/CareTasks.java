@@ -3,8 +3,8 @@ package io.kubegraft.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.backup.BackupKey;
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.certificates.Rotated;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.operation.backup.BackUp;
 import io.kubegraft.operation.defrag.Defragment;

@@ -2,9 +2,9 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostTrust;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.model.ModelCluster.Member;
 import io.kubegraft.plan.certificates.Surveys;

@@ -1,6 +1,6 @@
 package io.kubegraft.model;
 
-import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.problem.Problem;

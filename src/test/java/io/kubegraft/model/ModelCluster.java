@@ -1,7 +1,7 @@
 package io.kubegraft.model;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.host.RebootMark;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Clusters;

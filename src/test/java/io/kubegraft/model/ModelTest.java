@@ -2,7 +2,7 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.model.Task.Planned;
 import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.CertificateAction;

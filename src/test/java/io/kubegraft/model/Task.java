@@ -2,15 +2,15 @@ package io.kubegraft.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdSurvey;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
+import io.kubegraft.cluster.rolling.ApiPods;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.operation.certificates.Renew;

@@ -2,7 +2,7 @@ package io.kubegraft.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiUse;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import org.junit.jupiter.api.Test;
 
 class ApiUseReaderTest {

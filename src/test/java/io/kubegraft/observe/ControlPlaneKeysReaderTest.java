@@ -2,7 +2,7 @@ package io.kubegraft.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ControlPlaneKeys;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

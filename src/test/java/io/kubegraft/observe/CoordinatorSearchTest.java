@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.observe.etcd.EtcdMembers;
 import io.kubegraft.observe.host.LocalHost;

@@ -3,8 +3,8 @@ package io.kubegraft.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.etcd.EtcdMembers;
 import io.kubegraft.observe.host.LocalHost;
 import java.nio.file.Path;

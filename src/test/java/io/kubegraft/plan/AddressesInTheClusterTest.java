@@ -2,9 +2,9 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.role.Scope;

@@ -5,8 +5,8 @@ import static io.kubegraft.plan.Plans.learner;
 import static io.kubegraft.plan.Plans.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.HostsToRead;
 import io.kubegraft.plan.grow.Planner;

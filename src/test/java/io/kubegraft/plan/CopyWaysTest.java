@@ -2,7 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.node.CopyWays;
 import io.kubegraft.plan.role.Scope;

@@ -2,7 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.diagram.Group;
 import io.kubegraft.diagram.Machine;

@@ -5,10 +5,10 @@ import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.WayToApi;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.host.WayToApi;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.endpoint.EndpointChange;
 import io.kubegraft.plan.step.Action;

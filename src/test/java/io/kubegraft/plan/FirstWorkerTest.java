@@ -2,10 +2,10 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.Reach;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.Site;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.node.FirstWorker;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostState;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.grow.HostsToRead;

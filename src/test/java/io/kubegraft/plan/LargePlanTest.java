@@ -2,9 +2,9 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.HostsToRead;
 import io.kubegraft.plan.grow.Planner;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.cluster.Installed;
+import io.kubegraft.cluster.host.Installed;
 import io.kubegraft.run.Forecast;
 import io.kubegraft.run.PastTimes;
 import java.nio.file.Path;

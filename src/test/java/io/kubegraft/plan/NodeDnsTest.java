@@ -2,9 +2,9 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.HostFacts.Resolver;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.host.HostFacts.Resolver;
+import io.kubegraft.cluster.node.Site;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.grow.Planner;

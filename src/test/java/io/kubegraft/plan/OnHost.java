@@ -1,7 +1,7 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.host.Sample;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.kubegraft.plan;
 import static io.kubegraft.plan.Plans.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.cluster.host.OwnedPackage;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.Scope;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Sample;

@@ -2,12 +2,12 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Expectations;

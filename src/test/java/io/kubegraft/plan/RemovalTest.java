@@ -2,11 +2,11 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.remove.Removal;

@@ -2,10 +2,10 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Derived.Service;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.Derived.Service;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.HostsToRead;
 import io.kubegraft.plan.grow.Planner;

@@ -3,10 +3,10 @@ package io.kubegraft.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.InventoryReader;

@@ -2,8 +2,8 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.etcd.SickMembers;

@@ -2,7 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.node.Site;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import java.util.Map;

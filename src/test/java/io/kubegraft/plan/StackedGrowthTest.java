@@ -7,8 +7,8 @@ import static io.kubegraft.plan.Plans.joining;
 import static io.kubegraft.plan.Plans.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Sample;

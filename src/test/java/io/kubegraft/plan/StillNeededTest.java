@@ -2,11 +2,11 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Dependents;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.rolling.Dependents;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.plan.host.Sample;

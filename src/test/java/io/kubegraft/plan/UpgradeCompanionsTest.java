@@ -4,9 +4,9 @@ import static io.kubegraft.plan.Plans.assertRefused;
 import static io.kubegraft.plan.Plans.before;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;

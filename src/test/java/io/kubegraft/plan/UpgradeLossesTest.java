@@ -2,10 +2,10 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.KubeadmPermission;
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.KubeadmPermission;
+import io.kubegraft.cluster.host.SettingsFiles;
 import io.kubegraft.observe.host.RecordedControlPlane;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Step;

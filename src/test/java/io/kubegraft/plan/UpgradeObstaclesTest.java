@@ -3,10 +3,10 @@ package io.kubegraft.plan;
 import static io.kubegraft.plan.Plans.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ApiUse;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.release.RefusedSetting;

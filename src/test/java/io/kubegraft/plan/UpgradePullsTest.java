@@ -2,8 +2,8 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction.Pull;

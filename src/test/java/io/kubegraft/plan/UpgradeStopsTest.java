@@ -5,9 +5,9 @@ import static io.kubegraft.plan.Plans.before;
 import static io.kubegraft.plan.UpgradeWorld.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Note;

@@ -2,7 +2,7 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.run.Event;

@@ -2,8 +2,8 @@ package io.kubegraft.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TurnAction;
 import java.util.LinkedHashMap;

@@ -1,16 +1,16 @@
 package io.kubegraft.plan;
 
-import io.kubegraft.cluster.ApiUse;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
-import io.kubegraft.cluster.RunningVersions;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.upgrade.ApiUse;
+import io.kubegraft.cluster.upgrade.RunningVersions;
+import io.kubegraft.cluster.upgrade.Surroundings;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.TurnAction;
@@ -276,7 +276,7 @@ public final class UpgradeWorld {
               name,
               Set.of(ip, name),
               Optional.of(ip),
-              before.map(Node::ready).orElse(io.kubegraft.cluster.Health.healthy()),
+              before.map(Node::ready).orElse(io.kubegraft.cluster.value.Health.healthy()),
               cordoned.contains(name),
               labels,
               setup(name).taints,

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.kubegraft.cluster.Downtime;
+import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.EndpointFeed;
 import io.kubegraft.observe.ServerProbes;

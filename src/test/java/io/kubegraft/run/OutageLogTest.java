@@ -3,8 +3,8 @@ package io.kubegraft.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.kubegraft.cluster.Downtime.Interval;
-import io.kubegraft.cluster.EndpointSlice;
+import io.kubegraft.cluster.rolling.Downtime.Interval;
+import io.kubegraft.cluster.rolling.EndpointSlice;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Phase;

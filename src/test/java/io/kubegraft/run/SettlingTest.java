@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;

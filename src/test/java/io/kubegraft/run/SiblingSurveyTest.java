@@ -2,7 +2,7 @@ package io.kubegraft.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Lack;
+import io.kubegraft.cluster.host.Lack;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.host.SiteHost;
 import io.kubegraft.observe.host.UnableHost;

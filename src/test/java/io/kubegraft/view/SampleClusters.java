@@ -1,11 +1,11 @@
 package io.kubegraft.view;
 
-import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

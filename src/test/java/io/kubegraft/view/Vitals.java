@@ -1,13 +1,13 @@
 package io.kubegraft.view;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Availability;
 import io.kubegraft.cluster.Availability.Change;
 import io.kubegraft.cluster.Availability.Felt;
 import io.kubegraft.cluster.Availability.Figures;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.view.cluster.ControlPlaneProof;
 import java.time.Duration;
 import java.util.List;

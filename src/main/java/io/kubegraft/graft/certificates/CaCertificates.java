@@ -1,6 +1,6 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import io.kubegraft.observe.host.CertificateProbe;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.problem.Code;

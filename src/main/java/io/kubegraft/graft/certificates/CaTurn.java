@@ -1,12 +1,12 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.CaChange;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.CaChange;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.Waiting;

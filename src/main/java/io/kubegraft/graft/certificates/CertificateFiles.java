@@ -1,8 +1,8 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.call.Certificates;

@@ -1,11 +1,11 @@
 package io.kubegraft.graft.certificates;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.LiveCluster;

@@ -1,8 +1,8 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.HostTrust.Place;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.HostTrust.Place;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.CaReaders;

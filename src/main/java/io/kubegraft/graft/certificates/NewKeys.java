@@ -1,7 +1,7 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.Digests;
 import io.kubegraft.plan.step.TrustAction;

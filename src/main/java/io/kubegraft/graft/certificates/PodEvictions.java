@@ -1,8 +1,8 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

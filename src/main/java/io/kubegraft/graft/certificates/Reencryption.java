@@ -1,8 +1,8 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.LiveCluster;

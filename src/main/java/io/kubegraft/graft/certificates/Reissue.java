@@ -1,7 +1,7 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.step.Worker;
 import java.io.IOException;

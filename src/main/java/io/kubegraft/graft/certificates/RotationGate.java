@@ -1,10 +1,10 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.CaChange;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.CaChange;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.host.CertificateProbe;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.host.CertificateProbe;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;

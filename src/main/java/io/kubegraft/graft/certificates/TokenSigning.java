@@ -1,6 +1,6 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.AccountTokens;

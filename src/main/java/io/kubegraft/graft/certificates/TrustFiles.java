@@ -1,7 +1,7 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostTrust.Place;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostTrust.Place;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.call.Certificates;

@@ -1,9 +1,9 @@
 package io.kubegraft.graft.certificates;
 
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
 import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.graft.controlplane.FrontFiles.Wanted;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.Processes;

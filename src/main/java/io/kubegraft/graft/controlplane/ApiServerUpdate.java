@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
+import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.graft.join.JoinConfig;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;

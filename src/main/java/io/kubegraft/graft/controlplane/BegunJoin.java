@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.KubeApi;

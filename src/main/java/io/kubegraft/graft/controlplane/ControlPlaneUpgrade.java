@@ -1,12 +1,12 @@
 package io.kubegraft.graft.controlplane;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.KubeadmPermission;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.KubeadmPermission;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.step.NeededImages;
 import io.kubegraft.graft.step.SoleManifests;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.controlplane.UnclearFiles;

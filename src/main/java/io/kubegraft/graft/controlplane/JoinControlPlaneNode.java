@@ -1,9 +1,9 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.UrlHost;
 import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinConfig;
 import io.kubegraft.graft.join.JoinFile;

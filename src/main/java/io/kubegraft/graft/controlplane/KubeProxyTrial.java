@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.KubeProxyPod;
+import io.kubegraft.cluster.controlplane.KubeProxyPod;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.KubeProxyPod;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.KubeProxyPod;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.step.UpgradeAction;

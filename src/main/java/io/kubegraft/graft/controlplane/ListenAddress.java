@@ -1,6 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.value.UrlHost;
 import java.net.URI;
 
 /// Where something listens.

@@ -1,9 +1,9 @@
 package io.kubegraft.graft.controlplane;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.problem.Code;

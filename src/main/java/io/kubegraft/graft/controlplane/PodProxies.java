@@ -3,7 +3,7 @@ package io.kubegraft.graft.controlplane;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.host.NoProxy;
 import io.kubegraft.problem.Code;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.copy;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.PlainWords;

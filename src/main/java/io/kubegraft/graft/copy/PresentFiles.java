@@ -1,7 +1,7 @@
 package io.kubegraft.graft.copy;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.NodeModel.ModelFile.Kind;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile.Kind;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.host.ModelProbe;

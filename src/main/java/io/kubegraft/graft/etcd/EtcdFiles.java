@@ -1,8 +1,8 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.copy.Owners;
 import io.kubegraft.graft.copy.PresentFiles;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.observe.call.EtcdCallException;
 import io.kubegraft.observe.etcd.EtcdApi;

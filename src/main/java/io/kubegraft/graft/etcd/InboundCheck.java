@@ -1,6 +1,6 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.graft.step.Reachability;
 import io.kubegraft.plan.step.EtcdAction.AddLearner;
 import io.kubegraft.remote.Fleet;

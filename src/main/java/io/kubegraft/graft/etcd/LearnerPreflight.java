@@ -1,8 +1,8 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.graft.step.Reachability;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;

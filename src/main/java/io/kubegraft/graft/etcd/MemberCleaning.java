@@ -1,7 +1,7 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.observe.call.EtcdCallException;
 import io.kubegraft.observe.etcd.EtcdApi;
 import java.util.List;

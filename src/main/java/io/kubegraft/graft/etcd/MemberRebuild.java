@@ -1,8 +1,8 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.StoreHashes;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.StoreHashes;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.step.StepException;

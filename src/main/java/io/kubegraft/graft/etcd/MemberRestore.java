@@ -2,9 +2,9 @@ package io.kubegraft.graft.etcd;
 
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.backup.BackupReader;
-import io.kubegraft.cluster.BackupManifest;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.backup.BackupManifest;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;

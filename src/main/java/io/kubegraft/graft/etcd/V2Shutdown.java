@@ -1,6 +1,6 @@
 package io.kubegraft.graft.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;

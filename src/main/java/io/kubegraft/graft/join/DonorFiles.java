@@ -1,6 +1,6 @@
 package io.kubegraft.graft.join;
 
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.remote.Host;
 import io.kubegraft.time.Deadline;

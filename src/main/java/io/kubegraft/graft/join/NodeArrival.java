@@ -1,7 +1,7 @@
 package io.kubegraft.graft.join;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.SigningRequest;
+import io.kubegraft.cluster.node.SigningRequest;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;

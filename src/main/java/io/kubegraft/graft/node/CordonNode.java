@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.Dependents.Volume;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Dependents.Volume;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;

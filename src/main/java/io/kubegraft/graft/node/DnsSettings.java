@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.DnsClient;
+import io.kubegraft.cluster.host.DnsClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

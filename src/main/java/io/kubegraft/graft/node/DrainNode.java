@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.graft.rolling.Replacements;
 import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.StepException;

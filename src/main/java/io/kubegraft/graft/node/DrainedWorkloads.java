@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.graft.rolling.WorkloadGate;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;

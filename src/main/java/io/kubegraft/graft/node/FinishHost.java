@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.graft.step.Reachability;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.DnsClient;
+import io.kubegraft.cluster.host.DnsClient;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.step.Action.Finish;
 import io.kubegraft.problem.Code;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.graft.copy.Rewrite;
 import io.kubegraft.observe.host.HostsTemplate;
 import io.kubegraft.remote.Host;

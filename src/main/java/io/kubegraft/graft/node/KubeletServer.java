@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.graft.join.Registration;
 import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.ManagedFile;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;

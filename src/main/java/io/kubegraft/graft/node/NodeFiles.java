@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.copy.Owners;
 import io.kubegraft.graft.copy.PresentFiles;

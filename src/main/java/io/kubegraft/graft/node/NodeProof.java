@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;

@@ -1,8 +1,8 @@
 package io.kubegraft.graft.node;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
 import io.kubegraft.observe.api.Warnings.Warning;

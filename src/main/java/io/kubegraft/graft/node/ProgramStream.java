@@ -1,6 +1,6 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.copy.PresentFiles;
 import io.kubegraft.graft.copy.SteadyWrites;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.HostPods;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.host.HostPods;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;

@@ -1,8 +1,8 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.SigningRequest;
-import io.kubegraft.cluster.SigningRequest.State;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.SigningRequest;
+import io.kubegraft.cluster.node.SigningRequest.State;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;

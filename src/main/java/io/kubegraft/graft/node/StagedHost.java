@@ -1,7 +1,7 @@
 package io.kubegraft.graft.node;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.Staged;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.graft.copy.TrustedCas;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.HostProbe;

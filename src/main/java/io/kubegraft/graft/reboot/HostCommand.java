@@ -1,6 +1,6 @@
 package io.kubegraft.graft.reboot;
 
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.reboot;
 
-import io.kubegraft.cluster.BootFacts;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.host.RebootMark;
 import io.kubegraft.graft.step.DetachedScript;
 import io.kubegraft.graft.step.PackageLock;
 import io.kubegraft.graft.step.StepException;

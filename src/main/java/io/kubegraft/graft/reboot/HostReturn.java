@@ -1,8 +1,8 @@
 package io.kubegraft.graft.reboot;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.host.RebootMark;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.rolling;
 
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.PodState;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;

@@ -1,8 +1,8 @@
 package io.kubegraft.graft.rolling;
 
-import io.kubegraft.cluster.ComponentProcess;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodState;
+import io.kubegraft.cluster.host.ComponentProcess;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.graft.rolling.WorkloadGate.Hold;
 import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.StepException;

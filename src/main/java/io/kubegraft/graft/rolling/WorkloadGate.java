@@ -1,8 +1,8 @@
 package io.kubegraft.graft.rolling;
 
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.PodState;
-import io.kubegraft.cluster.Workload;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.PodState;
+import io.kubegraft.cluster.rolling.Workload;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,6 +1,6 @@
 package io.kubegraft.graft.step;
 
-import io.kubegraft.cluster.ComponentProcess;
+import io.kubegraft.cluster.host.ComponentProcess;
 import io.kubegraft.observe.host.UptimeProbe;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

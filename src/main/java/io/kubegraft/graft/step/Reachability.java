@@ -1,6 +1,6 @@
 package io.kubegraft.graft.step;
 
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.remote.Host;
 import java.net.URI;

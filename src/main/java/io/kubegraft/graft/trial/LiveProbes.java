@@ -1,7 +1,7 @@
 package io.kubegraft.graft.trial;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.Reply;

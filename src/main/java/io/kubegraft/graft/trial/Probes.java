@@ -1,6 +1,6 @@
 package io.kubegraft.graft.trial;
 
-import io.kubegraft.cluster.ApiServer;
+import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.trial.Attempt;
 import io.kubegraft.remote.Host;

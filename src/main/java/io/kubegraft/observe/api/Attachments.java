@@ -1,7 +1,7 @@
 package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.Occupancy.Budget;
+import io.kubegraft.cluster.rolling.Occupancy.Budget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

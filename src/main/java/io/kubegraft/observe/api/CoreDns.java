@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;

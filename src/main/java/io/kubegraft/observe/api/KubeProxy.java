@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.kubegraft.cluster.KubeProxyPod;
+import io.kubegraft.cluster.controlplane.KubeProxyPod;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;

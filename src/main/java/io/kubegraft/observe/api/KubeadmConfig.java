@@ -1,7 +1,7 @@
 package io.kubegraft.observe.api;
 
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

@@ -1,13 +1,13 @@
 package io.kubegraft.observe.api;
 
-import static io.kubegraft.cluster.KubeadmPermission.OF_KUBEADM_CONFIG;
-import static io.kubegraft.cluster.KubeadmPermission.OF_KUBELET_CONFIG;
-import static io.kubegraft.cluster.KubeadmPermission.OF_TOKENS;
+import static io.kubegraft.cluster.controlplane.KubeadmPermission.OF_KUBEADM_CONFIG;
+import static io.kubegraft.cluster.controlplane.KubeadmPermission.OF_KUBELET_CONFIG;
+import static io.kubegraft.cluster.controlplane.KubeadmPermission.OF_TOKENS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.KubeadmPermission;
+import io.kubegraft.cluster.controlplane.KubeadmPermission;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.PodState;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.problem.Next;
 import java.net.HttpURLConnection;
 import java.time.Instant;

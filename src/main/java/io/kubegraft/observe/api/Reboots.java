@@ -1,7 +1,7 @@
 package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.host.RebootMark;
 import io.kubegraft.observe.call.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

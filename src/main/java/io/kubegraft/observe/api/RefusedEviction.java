@@ -2,7 +2,7 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.StatusCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.problem.Next;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kubegraft.observe.api;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

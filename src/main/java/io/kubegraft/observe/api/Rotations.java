@@ -2,10 +2,10 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestCondition;
-import io.kubegraft.cluster.SigningRequest;
-import io.kubegraft.cluster.SigningRequest.State;
+import io.kubegraft.cluster.node.SigningRequest;
+import io.kubegraft.cluster.node.SigningRequest.State;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 package io.kubegraft.observe.api;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.ApiUse;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

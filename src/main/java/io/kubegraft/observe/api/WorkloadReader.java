@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.kubegraft.cluster.Workload;
+import io.kubegraft.cluster.rolling.Workload;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -2,11 +2,11 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.PodState;
-import io.kubegraft.cluster.Workload;
-import io.kubegraft.cluster.WorkloadSurvey;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.PodState;
+import io.kubegraft.cluster.rolling.Workload;
+import io.kubegraft.cluster.rolling.WorkloadSurvey;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

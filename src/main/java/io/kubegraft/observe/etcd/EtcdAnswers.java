@@ -1,10 +1,10 @@
 package io.kubegraft.observe.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Reported;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

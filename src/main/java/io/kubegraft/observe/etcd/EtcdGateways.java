@@ -1,6 +1,6 @@
 package io.kubegraft.observe.etcd;
 
-import io.kubegraft.cluster.UrlHost;
+import io.kubegraft.cluster.value.UrlHost;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kubegraft.observe.front;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ApiFront.Vrrp;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront.Vrrp;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe.front;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
 import io.kubegraft.observe.front.HaproxySyntax.Line;
 import io.kubegraft.observe.front.HaproxySyntax.Section;
 import io.kubegraft.observe.front.Span.Edit;

@@ -1,7 +1,7 @@
 package io.kubegraft.observe.front;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
-import io.kubegraft.cluster.ApiFront.Vrrp;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Vrrp;
 import io.kubegraft.observe.front.KeepalivedSyntax.Doubt;
 import io.kubegraft.observe.front.KeepalivedSyntax.Node;
 import io.kubegraft.observe.front.Span.Edit;

@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.NameOrder;
+import io.kubegraft.cluster.value.HostAnswers;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import java.util.List;

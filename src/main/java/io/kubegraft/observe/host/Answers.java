@@ -1,10 +1,10 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Answer;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.certificates.Answer;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.ObserveException;
 import java.io.IOException;

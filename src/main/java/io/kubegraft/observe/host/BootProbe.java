@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.BootFacts;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;

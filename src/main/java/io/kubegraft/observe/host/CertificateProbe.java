@@ -1,14 +1,14 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificate.Shown;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificate.Shown;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.value.HostAnswers;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.Digests;
 import io.kubegraft.observe.call.ObserveException;

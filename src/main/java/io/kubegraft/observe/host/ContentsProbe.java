@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.HostItem.Caution;
-import io.kubegraft.cluster.HostItem.Kind;
-import io.kubegraft.cluster.Tools;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.HostItem.Caution;
+import io.kubegraft.cluster.host.HostItem.Kind;
+import io.kubegraft.cluster.host.Tools;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;

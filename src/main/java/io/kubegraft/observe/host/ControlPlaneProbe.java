@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.front.FrontProbe;

@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;

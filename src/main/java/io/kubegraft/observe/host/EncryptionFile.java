@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.ControlPlaneKeys;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
 import io.kubegraft.observe.call.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.value.DataFolder;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

@@ -3,7 +3,7 @@ package io.kubegraft.observe.host;
 import static io.kubegraft.observe.host.StaticPod.list;
 import static io.kubegraft.observe.host.StaticPod.map;
 
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
-import io.kubegraft.cluster.Tools;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.host.Tools;
+import io.kubegraft.cluster.value.DataFolder;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;

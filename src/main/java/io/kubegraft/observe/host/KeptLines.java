@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.HostFacts.Kept;
-import io.kubegraft.cluster.HostFacts.Resolver;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.host.HostFacts.Kept;
+import io.kubegraft.cluster.host.HostFacts.Resolver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

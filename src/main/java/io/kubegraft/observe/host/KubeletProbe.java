@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.observe.call.KubeletConfig;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;

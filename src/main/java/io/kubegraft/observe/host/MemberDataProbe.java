@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.value.HostAnswers;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;

@@ -1,11 +1,11 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.OwnedPackage;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.host.OwnedPackage;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.Site;
+import io.kubegraft.cluster.value.DataFolder;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.remote.Host;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

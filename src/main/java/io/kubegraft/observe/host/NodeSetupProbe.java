@@ -2,8 +2,8 @@ package io.kubegraft.observe.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.NodeSetup;
-import io.kubegraft.cluster.NodeSetup.CniConfig;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.node.NodeSetup.CniConfig;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.value.Reported;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.WayToApi.Proxied;
+import io.kubegraft.cluster.host.WayToApi.Proxied;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.SettingsFiles;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.observe.call.KubeletConfig;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Reported;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.SharedKey;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.time.Duration;

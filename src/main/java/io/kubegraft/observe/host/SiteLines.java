@@ -1,7 +1,7 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.node.Site;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.Staged;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import java.time.Duration;

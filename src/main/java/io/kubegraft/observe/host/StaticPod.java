@@ -1,6 +1,6 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

@@ -3,7 +3,7 @@ package io.kubegraft.operation.backup;
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.etcd.StoreSize;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.etcd.EtcdStore;
 import io.kubegraft.observe.host.Answered;

@@ -2,11 +2,11 @@ package io.kubegraft.operation.backup;
 
 import io.kubegraft.backup.BackupFolder;
 import io.kubegraft.backup.BackupKey;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.ControlPlaneKeysReader;

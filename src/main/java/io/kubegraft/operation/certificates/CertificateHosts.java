@@ -1,6 +1,6 @@
 package io.kubegraft.operation.certificates;
 
-import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;

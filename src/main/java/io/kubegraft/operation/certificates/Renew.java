@@ -1,9 +1,9 @@
 package io.kubegraft.operation.certificates;
 
-import io.kubegraft.cluster.Answer;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.certificates.Answer;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,7 +1,7 @@
 package io.kubegraft.operation.certificates;
 
-import io.kubegraft.cluster.Answer;
-import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.certificates.Answer;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.plan.Plan;

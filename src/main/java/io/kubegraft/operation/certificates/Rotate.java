@@ -1,15 +1,15 @@
 package io.kubegraft.operation.certificates;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.CaChange;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.NameOrder;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.cluster.certificates.CaChange;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.SharedKey;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

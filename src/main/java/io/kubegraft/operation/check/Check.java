@@ -1,6 +1,6 @@
 package io.kubegraft.operation.check;
 
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.graft.host.HostRepair;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;

@@ -1,7 +1,7 @@
 package io.kubegraft.operation.defrag;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.LiveCluster;

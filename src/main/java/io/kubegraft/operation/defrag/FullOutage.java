@@ -1,7 +1,7 @@
 package io.kubegraft.operation.defrag;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.LiveCluster;

@@ -1,9 +1,9 @@
 package io.kubegraft.operation.endpoint;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.WayToApi;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.host.WayToApi;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.DerivedReader;

@@ -1,7 +1,7 @@
 package io.kubegraft.operation.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
+import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.Plan;

@@ -1,11 +1,11 @@
 package io.kubegraft.operation.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EndpointUse;
-import io.kubegraft.cluster.NodeSetup;
-import io.kubegraft.cluster.PodNetwork;
 import io.kubegraft.cluster.Prerequisites;
 import io.kubegraft.cluster.Prerequisites.RefusedWrite;
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.node.PodNetwork;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.LiveCluster;

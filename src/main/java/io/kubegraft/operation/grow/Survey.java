@@ -1,12 +1,12 @@
 package io.kubegraft.operation.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.host.OwnedPackage;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSetup;

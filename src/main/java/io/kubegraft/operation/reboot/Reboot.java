@@ -1,9 +1,9 @@
 package io.kubegraft.operation.reboot;
 
-import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.host.RebootMark;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,10 +1,10 @@
 package io.kubegraft.operation.recover;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.ControlPlaneKeys;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.EtcdSurvey;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;

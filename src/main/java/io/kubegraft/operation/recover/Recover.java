@@ -1,7 +1,7 @@
 package io.kubegraft.operation.recover;
 
 import io.kubegraft.backup.BackupKey;
-import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;

@@ -1,9 +1,9 @@
 package io.kubegraft.operation.remove;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,7 +1,7 @@
 package io.kubegraft.operation.upgrade;
 
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.SettingsFiles;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;

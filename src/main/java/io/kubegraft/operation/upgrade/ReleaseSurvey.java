@@ -1,11 +1,11 @@
 package io.kubegraft.operation.upgrade;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.Verdicts;

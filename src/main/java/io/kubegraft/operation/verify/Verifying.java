@@ -1,6 +1,6 @@
 package io.kubegraft.operation.verify;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.graft.trial.ManyTrials;
 import io.kubegraft.graft.trial.Probes.Party;

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.backup;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.etcd.SickMembers;

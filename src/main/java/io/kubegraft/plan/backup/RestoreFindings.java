@@ -1,11 +1,11 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.ControlPlaneKeys;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.HostPods;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.host.HostPods;
+import io.kubegraft.cluster.value.HostAnswers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

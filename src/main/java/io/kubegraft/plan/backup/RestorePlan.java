@@ -1,14 +1,14 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.BackupManifest;
-import io.kubegraft.cluster.HostPods;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.MemberData.RestoreMark;
-import io.kubegraft.cluster.MemberData.Stage;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.backup.BackupManifest;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.MemberData.RestoreMark;
+import io.kubegraft.cluster.etcd.MemberData.Stage;
+import io.kubegraft.cluster.host.HostPods;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.etcd.BackupFit;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.BackupContents;
+import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.plan.etcd.BackupFit;
 import java.util.Optional;
 

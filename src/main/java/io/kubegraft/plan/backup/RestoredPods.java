@@ -1,8 +1,8 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.HostPods;
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.StoredKeys;
+import io.kubegraft.cluster.host.HostPods;
+import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

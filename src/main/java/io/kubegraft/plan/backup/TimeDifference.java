@@ -1,6 +1,6 @@
 package io.kubegraft.plan.backup;
 
-import io.kubegraft.cluster.StoredKeys;
+import io.kubegraft.cluster.backup.StoredKeys;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

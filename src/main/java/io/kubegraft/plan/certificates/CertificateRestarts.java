@@ -1,8 +1,8 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.Disruption;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.rolling.ApiPods;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Longer;

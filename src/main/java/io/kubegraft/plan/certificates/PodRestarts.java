@@ -1,7 +1,7 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;

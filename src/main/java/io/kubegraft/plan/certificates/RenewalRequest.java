@@ -1,8 +1,8 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.Answer;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.Answer;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.plan.step.Eviction;
 import java.util.List;
 import java.util.Map;

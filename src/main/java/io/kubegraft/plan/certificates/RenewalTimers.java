@@ -1,9 +1,9 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TrustAction;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Note;

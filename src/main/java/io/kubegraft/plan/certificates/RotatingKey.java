@@ -1,11 +1,11 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
-import io.kubegraft.cluster.SharedKey;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
+import io.kubegraft.cluster.certificates.SharedKey;
 import io.kubegraft.plan.certificates.Rotating.Task;
 import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.CertificateAction;

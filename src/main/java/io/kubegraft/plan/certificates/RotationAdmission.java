@@ -1,12 +1,12 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostCertificates;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

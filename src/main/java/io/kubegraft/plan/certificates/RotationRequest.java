@@ -1,7 +1,7 @@
 package io.kubegraft.plan.certificates;
 
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.plan.step.Eviction;
 import java.util.Set;
 

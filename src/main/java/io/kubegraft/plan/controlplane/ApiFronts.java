@@ -1,10 +1,10 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiFront;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Addresses;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

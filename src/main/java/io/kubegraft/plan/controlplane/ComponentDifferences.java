@@ -1,8 +1,8 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.plan.controlplane.ComponentDifference.Kind;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;

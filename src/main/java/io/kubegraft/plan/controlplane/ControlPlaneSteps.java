@@ -1,7 +1,7 @@
 package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;

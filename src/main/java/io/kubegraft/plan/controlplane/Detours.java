@@ -1,7 +1,7 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.WayToApi;
-import io.kubegraft.cluster.WayToApi.Proxied;
+import io.kubegraft.cluster.host.WayToApi;
+import io.kubegraft.cluster.host.WayToApi.Proxied;
 import io.kubegraft.plan.host.NoProxy;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.Many;

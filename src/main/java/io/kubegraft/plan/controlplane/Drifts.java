@@ -1,11 +1,11 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.controlplane.Drift.Place;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Outdated;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.HostPort;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Addresses;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ApiFront.Unclear;
-import io.kubegraft.cluster.ApiFront.Vrrp;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Vrrp;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.HostPort;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.Cidr;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeSetup;
 import io.kubegraft.cluster.Prerequisites;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.value.Cidr;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Grafting;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.Endpoint;

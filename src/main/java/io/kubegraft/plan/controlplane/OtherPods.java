@@ -1,7 +1,7 @@
 package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Graft;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EndpointUse;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.HostPort;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.controlplane;
 
-import io.kubegraft.cluster.ApiFront.Vrrp;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.controlplane.ApiFront.Vrrp;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.Graft;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.endpoint;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.WayToApi;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.host.WayToApi;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.etcd;
 
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.ControlPlaneKeys;
-import io.kubegraft.cluster.Rotated;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.controlplane.ControlPlaneKeys;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.etcd;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.HostIdentities;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.etcd;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Tools;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Tools;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Addresses;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import java.util.Optional;
 
 /// How etcd stands: how many of its voters are up, and how many more of them may fail.

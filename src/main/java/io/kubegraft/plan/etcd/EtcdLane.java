@@ -1,8 +1,8 @@
 package io.kubegraft.plan.etcd;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;

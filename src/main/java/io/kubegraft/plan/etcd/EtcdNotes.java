@@ -1,7 +1,7 @@
 package io.kubegraft.plan.etcd;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.plan.step.EtcdShape;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.kubegraft.plan.etcd;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;

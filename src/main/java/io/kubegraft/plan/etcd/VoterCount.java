@@ -1,6 +1,6 @@
 package io.kubegraft.plan.etcd;
 
-import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.RemovalRequest;

@@ -1,12 +1,12 @@
 package io.kubegraft.plan.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ComponentDifferences;

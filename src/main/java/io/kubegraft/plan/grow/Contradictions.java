@@ -1,8 +1,8 @@
 package io.kubegraft.plan.grow;
 
-import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.WantedSetting;
 import io.kubegraft.plan.step.Refusal;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.grow;
 
-import io.kubegraft.cluster.CertificateSurvey;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Models;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiServers;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostState;
+import io.kubegraft.cluster.host.HostState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;

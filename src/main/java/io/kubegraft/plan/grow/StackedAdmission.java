@@ -1,7 +1,7 @@
 package io.kubegraft.plan.grow;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.LeftOut;

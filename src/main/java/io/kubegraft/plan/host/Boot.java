@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostFacts.Kept;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostFacts.Kept;
 import io.kubegraft.plan.host.Expectations.Donor;
 import java.util.ArrayList;
 import java.util.Comparator;

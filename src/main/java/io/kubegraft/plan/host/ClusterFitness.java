@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.plan.host.Expectations.Cluster;
 import io.kubegraft.plan.host.Expectations.Donor;
 import io.kubegraft.problem.Code;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.value.DataFolder;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;

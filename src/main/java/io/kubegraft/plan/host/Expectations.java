@@ -1,11 +1,11 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.DataFolder;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.problem.Next;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Linked;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.plan.host.Expectations.Donor;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

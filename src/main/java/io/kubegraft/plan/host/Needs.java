@@ -1,6 +1,6 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.host.Expectations.Brought;
 import io.kubegraft.plan.host.Expectations.Need;
 import java.util.ArrayList;

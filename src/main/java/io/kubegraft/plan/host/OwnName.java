@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.inventory.HostSpec;
 import java.util.Optional;
 

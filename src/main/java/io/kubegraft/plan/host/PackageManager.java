@@ -1,6 +1,6 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostFacts.Leftovers;
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostFacts.Leftovers;
+import io.kubegraft.cluster.host.Staged;
 import io.kubegraft.plan.host.Expectations.Cluster;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

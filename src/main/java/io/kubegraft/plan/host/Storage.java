@@ -1,8 +1,8 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.DataFolder;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

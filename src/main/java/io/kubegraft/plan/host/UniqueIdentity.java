@@ -1,6 +1,6 @@
 package io.kubegraft.plan.host;
 
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.plan.host.Expectations.Cluster;
 import io.kubegraft.plan.host.Expectations.Neighbour;
 import io.kubegraft.problem.Code;

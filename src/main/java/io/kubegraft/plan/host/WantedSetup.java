@@ -1,8 +1,8 @@
 package io.kubegraft.plan.host;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Tools;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Tools;
 import io.kubegraft.inventory.HostSpec;
 import java.util.List;
 import java.util.Optional;

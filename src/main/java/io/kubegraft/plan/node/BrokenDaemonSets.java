@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.DaemonSet;
+import io.kubegraft.cluster.node.DaemonSet;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Refusal;

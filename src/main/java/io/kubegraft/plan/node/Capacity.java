@@ -1,10 +1,10 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Resources;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.HostFacts.Leftovers;
+import io.kubegraft.cluster.host.HostFacts.Leftovers;
 import java.util.Optional;
 
 /// Whether what is on a host may be removed from it. Asked for the plan, and again right before it

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.Comparison;
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.Tools;
+import io.kubegraft.cluster.host.Comparison;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.Tools;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.role.Graft;

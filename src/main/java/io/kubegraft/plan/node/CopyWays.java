@@ -1,9 +1,9 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Mend;

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.problem.Code;

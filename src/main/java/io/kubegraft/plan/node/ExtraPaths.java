@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.Site;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

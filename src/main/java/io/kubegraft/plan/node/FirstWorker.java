@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.Endpoint;

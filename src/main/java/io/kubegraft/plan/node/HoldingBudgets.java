@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.Occupancy.Budget;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.Occupancy.Budget;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import java.util.ArrayList;

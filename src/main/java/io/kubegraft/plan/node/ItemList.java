@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.HostItem;
+import io.kubegraft.cluster.host.HostItem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;

@@ -1,11 +1,11 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.Cidr;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Cidr;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.plan.step.MadeFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Dependents.Setting;
+import io.kubegraft.cluster.rolling.Dependents.Setting;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.Dependents.Setting;
-import io.kubegraft.cluster.Dependents.Workload;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.rolling.Dependents.Setting;
+import io.kubegraft.cluster.rolling.Dependents.Workload;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.node.Mentions.Mention;
 import io.kubegraft.plan.role.BeforeAndAfter;

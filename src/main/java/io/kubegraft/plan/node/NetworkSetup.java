@@ -1,9 +1,9 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.NodeSetup;
-import io.kubegraft.cluster.NodeSetup.CniConfig;
 import io.kubegraft.cluster.Prerequisites;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.node.NodeSetup.CniConfig;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.HostFacts.Resolver;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.host.HostFacts.Resolver;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.host.Needs;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.plan.step.PlannedFile;
 import java.util.List;
 import java.util.stream.Stream;

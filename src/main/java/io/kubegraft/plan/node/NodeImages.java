@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.NodeModel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

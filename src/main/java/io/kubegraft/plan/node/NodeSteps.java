@@ -1,11 +1,11 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.OwnedPackage;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.OwnedPackage;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.Expectations;

@@ -1,14 +1,14 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.AddressPool;
-import io.kubegraft.cluster.Cidr;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeSetup;
-import io.kubegraft.cluster.PodNetwork.Allocator;
-import io.kubegraft.cluster.PodNetwork.Calico;
 import io.kubegraft.cluster.Prerequisites;
+import io.kubegraft.cluster.node.AddressPool;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeSetup;
+import io.kubegraft.cluster.node.PodNetwork.Allocator;
+import io.kubegraft.cluster.node.PodNetwork.Calico;
+import io.kubegraft.cluster.value.Cidr;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.NodeToBe;

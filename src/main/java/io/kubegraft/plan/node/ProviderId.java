@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeSetup;
 import io.kubegraft.cluster.Prerequisites;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeSetup;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.MachineFlags;

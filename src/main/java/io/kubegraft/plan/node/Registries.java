@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.step.Identity;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;

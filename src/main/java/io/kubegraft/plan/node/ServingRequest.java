@@ -1,6 +1,6 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.SigningRequest;
+import io.kubegraft.cluster.node.SigningRequest;
 import io.kubegraft.plan.host.Addresses;
 import java.util.Collection;
 import java.util.List;

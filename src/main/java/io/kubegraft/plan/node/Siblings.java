@@ -1,10 +1,10 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.Lack;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.Lack;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.host.OsRelease;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.problem.Code;

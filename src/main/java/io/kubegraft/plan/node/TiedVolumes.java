@@ -1,10 +1,10 @@
 package io.kubegraft.plan.node;
 
-import io.kubegraft.cluster.DaemonSet.Term;
-import io.kubegraft.cluster.Dependents.Volume;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.DaemonSet.Term;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Dependents.Volume;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.RemovalRequest;

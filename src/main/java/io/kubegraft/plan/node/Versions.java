@@ -1,8 +1,8 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.problem.Code;

@@ -1,12 +1,12 @@
 package io.kubegraft.plan.reboot;
 
-import io.kubegraft.cluster.ApiUse;
-import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EndpointUse;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.host.RebootMark;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.upgrade.ApiUse;
+import io.kubegraft.cluster.value.HostAnswers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

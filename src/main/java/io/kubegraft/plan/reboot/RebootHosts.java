@@ -1,12 +1,12 @@
 package io.kubegraft.plan.reboot;
 
-import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RebootMark;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.host.RebootMark;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.SingleEndpoint;

@@ -1,11 +1,11 @@
 package io.kubegraft.plan.reboot;
 
-import io.kubegraft.cluster.BootFacts;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.NameOrder;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.host.BootFacts;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;

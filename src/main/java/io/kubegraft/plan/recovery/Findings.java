@@ -1,7 +1,7 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.EtcdSurvey.Found;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.EtcdSurvey.Found;
 import io.kubegraft.plan.step.Sizes;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.etcd.BackupFit;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.BackupAction;

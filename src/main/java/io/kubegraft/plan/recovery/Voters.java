@@ -1,8 +1,8 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.EtcdSurvey;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;

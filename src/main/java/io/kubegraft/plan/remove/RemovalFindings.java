@@ -1,7 +1,7 @@
 package io.kubegraft.plan.remove;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.plan.role.HostReferences;
 
 /// What is known before hosts are taken out.

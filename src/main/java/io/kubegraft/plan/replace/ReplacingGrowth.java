@@ -1,7 +1,7 @@
 package io.kubegraft.plan.replace;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.etcd.MemberNames;

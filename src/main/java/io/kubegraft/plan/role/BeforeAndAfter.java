@@ -1,10 +1,10 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
 import java.util.Collection;

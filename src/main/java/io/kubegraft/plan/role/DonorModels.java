@@ -1,8 +1,8 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.LeftOutException;

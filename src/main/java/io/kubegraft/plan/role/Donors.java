@@ -1,9 +1,9 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.HostState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.HostState;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

@@ -1,9 +1,9 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Action;
 import java.util.Optional;

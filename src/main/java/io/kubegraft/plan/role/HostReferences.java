@@ -1,6 +1,6 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.Comparison;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.OwnedPackage;
 import io.kubegraft.cluster.Prerequisites;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.host.Comparison;
+import io.kubegraft.cluster.host.OwnedPackage;
+import io.kubegraft.cluster.node.NodeModel;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

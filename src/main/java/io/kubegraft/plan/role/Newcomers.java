@@ -1,7 +1,7 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

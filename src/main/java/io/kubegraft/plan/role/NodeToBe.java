@@ -1,8 +1,8 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Taint;
 import io.kubegraft.plan.host.Kernel;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

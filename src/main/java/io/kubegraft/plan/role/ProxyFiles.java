@@ -1,6 +1,6 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import java.util.Set;
 
 /// By which files a node shows that it has a local proxy for the API, and which.

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.role;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.Staged;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.release.Version;

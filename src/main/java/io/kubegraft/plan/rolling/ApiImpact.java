@@ -1,8 +1,8 @@
 package io.kubegraft.plan.rolling;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EndpointUse;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.EndpointUse;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.SingleEndpoint;
 import io.kubegraft.plan.step.Disruption;

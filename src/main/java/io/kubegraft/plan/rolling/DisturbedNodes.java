@@ -1,9 +1,9 @@
 package io.kubegraft.plan.rolling;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.step.Action;

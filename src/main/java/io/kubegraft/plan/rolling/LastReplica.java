@@ -1,9 +1,9 @@
 package io.kubegraft.plan.rolling;
 
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.PodState;
-import io.kubegraft.cluster.Workload;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.PodState;
+import io.kubegraft.cluster.rolling.Workload;
 import io.kubegraft.release.Minor;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.kubegraft.plan.rolling;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Dependents;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Workload;
-import io.kubegraft.cluster.WorkloadSurvey;
+import io.kubegraft.cluster.rolling.Dependents;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.Workload;
+import io.kubegraft.cluster.rolling.WorkloadSurvey;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Impact;

@@ -9,7 +9,7 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 
-import io.kubegraft.cluster.DnsClient;
+import io.kubegraft.cluster.host.DnsClient;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.problem.Code;

@@ -6,7 +6,7 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
-import io.kubegraft.cluster.MemberData;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 
 /// How many vote in etcd and how many learn: what a membership change leads from and to.
 ///

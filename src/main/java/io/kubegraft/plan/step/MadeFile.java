@@ -1,6 +1,6 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 
 /// A file that no host has to copy from, so kubegraft writes it.
 ///

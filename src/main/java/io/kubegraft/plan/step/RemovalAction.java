@@ -7,7 +7,7 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
-import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Map;

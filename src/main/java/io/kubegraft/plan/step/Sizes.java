@@ -1,6 +1,6 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.etcd.StoreSize;
 import java.util.Locale;
 
 /// Sizes for the eye, in decimal units as disks and networks have them.

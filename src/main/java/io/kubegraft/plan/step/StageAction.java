@@ -5,7 +5,7 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 
-import io.kubegraft.cluster.Staged;
+import io.kubegraft.cluster.host.Staged;
 import java.util.List;
 
 /// What only `--stage` does, or does otherwise than the real run.

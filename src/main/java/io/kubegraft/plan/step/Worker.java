@@ -1,7 +1,7 @@
 package io.kubegraft.plan.step;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

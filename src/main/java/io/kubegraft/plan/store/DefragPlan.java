@@ -1,11 +1,11 @@
 package io.kubegraft.plan.store;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.HostAnswers;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.StoreSize;
+import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.ApiSoundness;

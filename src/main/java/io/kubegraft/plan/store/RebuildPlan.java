@@ -1,11 +1,11 @@
 package io.kubegraft.plan.store;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.MemberData;
-import io.kubegraft.cluster.StoreHashes;
-import io.kubegraft.cluster.StoreReport;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.StoreHashes;
+import io.kubegraft.cluster.etcd.StoreReport;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;

@@ -1,8 +1,8 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

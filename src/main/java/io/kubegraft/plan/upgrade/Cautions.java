@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.release.Minor;

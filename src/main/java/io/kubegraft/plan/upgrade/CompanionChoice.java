@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;

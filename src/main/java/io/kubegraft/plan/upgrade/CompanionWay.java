@@ -5,11 +5,11 @@ import static io.kubegraft.release.Companion.COREDNS;
 import static io.kubegraft.release.Companion.ETCD;
 import static io.kubegraft.release.Companion.RUNC;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.step.Many;

@@ -1,7 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.MemberSetup;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.MemberSetup;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.step.CompanionAction;

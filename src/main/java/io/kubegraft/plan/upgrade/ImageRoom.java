@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.SettingsFiles;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;

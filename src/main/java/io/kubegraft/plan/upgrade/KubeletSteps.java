@@ -1,7 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Evictions;

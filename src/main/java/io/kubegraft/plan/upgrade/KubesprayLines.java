@@ -1,7 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;

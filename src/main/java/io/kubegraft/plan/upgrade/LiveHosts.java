@@ -1,9 +1,9 @@
 package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.Waves;

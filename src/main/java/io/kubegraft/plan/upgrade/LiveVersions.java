@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.release.Version;
 import java.util.Collection;
 import java.util.Collections;

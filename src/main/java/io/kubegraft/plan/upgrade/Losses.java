@@ -1,8 +1,8 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.KubeadmPermission;
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.KubeadmPermission;
+import io.kubegraft.cluster.host.SettingsFiles;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;

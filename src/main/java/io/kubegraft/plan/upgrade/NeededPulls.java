@@ -1,8 +1,8 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;

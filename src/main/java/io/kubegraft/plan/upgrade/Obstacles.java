@@ -1,7 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.ApiUse;
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.DrainObstacles;
 import io.kubegraft.plan.step.Many;

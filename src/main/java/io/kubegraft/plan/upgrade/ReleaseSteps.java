@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Phase;

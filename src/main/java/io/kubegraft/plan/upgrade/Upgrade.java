@@ -1,8 +1,8 @@
 package io.kubegraft.plan.upgrade;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;

@@ -1,13 +1,13 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.ApiUse;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.ControlPlaneModel;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.MemberSetup;
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.RunningVersions;
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
+import io.kubegraft.cluster.etcd.MemberSetup;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.upgrade.ApiUse;
+import io.kubegraft.cluster.upgrade.RunningVersions;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.CompanionFile;

@@ -1,6 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.RefusedSetting;
 import io.kubegraft.release.Version;

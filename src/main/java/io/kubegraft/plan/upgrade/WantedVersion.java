@@ -1,7 +1,7 @@
 package io.kubegraft.plan.upgrade;
 
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Minor;

@@ -1,9 +1,9 @@
 package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.BackupContents;
-import io.kubegraft.cluster.BackupManifest;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.backup.BackupContents;
+import io.kubegraft.cluster.backup.BackupManifest;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.view.text.Json;

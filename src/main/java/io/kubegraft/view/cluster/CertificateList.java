@@ -2,10 +2,10 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.CertificateSurvey;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostCertificates;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificates;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.view.text.Json;

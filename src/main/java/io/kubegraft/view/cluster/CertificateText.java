@@ -1,7 +1,7 @@
 package io.kubegraft.view.cluster;
 
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.view.text.Json;
 import io.kubegraft.view.text.Names;
 import java.time.Duration;

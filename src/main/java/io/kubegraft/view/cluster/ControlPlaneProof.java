@@ -1,8 +1,8 @@
 package io.kubegraft.view.cluster;
 
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Availability;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RemovalAction;

@@ -2,13 +2,13 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.ApiServer;
 import io.kubegraft.cluster.Availability;
 import io.kubegraft.cluster.Availability.Change;
 import io.kubegraft.cluster.Availability.Felt;
 import io.kubegraft.cluster.Availability.Figures;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.step.Sizes;

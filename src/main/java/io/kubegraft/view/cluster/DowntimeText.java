@@ -2,8 +2,8 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.Downtime;
-import io.kubegraft.cluster.Downtime.Interval;
+import io.kubegraft.cluster.rolling.Downtime;
+import io.kubegraft.cluster.rolling.Downtime.Interval;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.view.text.Columns;
 import io.kubegraft.view.text.Json;

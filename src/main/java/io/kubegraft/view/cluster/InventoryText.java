@@ -1,9 +1,9 @@
 package io.kubegraft.view.cluster;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.plan.role.ControlPlaneTaints;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.problem.Operator;

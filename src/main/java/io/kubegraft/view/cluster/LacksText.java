@@ -2,8 +2,8 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.Lack;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.Lack;
 import io.kubegraft.plan.node.ItemList;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.view.text.Look;

@@ -1,7 +1,7 @@
 package io.kubegraft.view.cluster;
 
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.view.text.Columns;
 import io.kubegraft.view.text.Look;
 import io.kubegraft.view.text.Table;

@@ -1,7 +1,7 @@
 package io.kubegraft.view.cluster;
 
-import io.kubegraft.cluster.Downtime;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;

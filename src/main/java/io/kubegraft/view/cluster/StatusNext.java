@@ -1,9 +1,9 @@
 package io.kubegraft.view.cluster;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.problem.Next;

@@ -2,9 +2,9 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.StoreReport;
-import io.kubegraft.cluster.StoreSize;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.StoreReport;
+import io.kubegraft.cluster.etcd.StoreSize;
 import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;

@@ -3,7 +3,7 @@ package io.kubegraft.view.run;
 import io.kubegraft.cluster.AnsweringServers;
 import io.kubegraft.cluster.AnsweringServers.Server;
 import io.kubegraft.cluster.AnsweringServers.State;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.view.text.Columns;
 import io.kubegraft.view.text.Look;
 import io.kubegraft.view.text.Names;

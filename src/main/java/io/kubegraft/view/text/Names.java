@@ -1,6 +1,6 @@
 package io.kubegraft.view.text;
 
-import io.kubegraft.cluster.NameOrder;
+import io.kubegraft.cluster.value.NameOrder;
 import io.kubegraft.plan.step.Many;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.kubegraft.graft.certificates;
 
-import static io.kubegraft.cluster.CertificateUse.KUBELET_CLIENT;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_SERVING;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_SERVING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.CertificateProbe;

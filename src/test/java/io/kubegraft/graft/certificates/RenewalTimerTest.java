@@ -2,7 +2,7 @@ package io.kubegraft.graft.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.certificates.HostTrust;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.VrrpNetwork;
 import io.kubegraft.graft.VrrpNetwork.Member;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.observe.api.KubeApi;

@@ -1,7 +1,7 @@
 package io.kubegraft.graft.controlplane;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.remote.Host;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.etcd.RealEtcdHosts;
 import io.kubegraft.graft.step.StepException;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
 import io.kubegraft.graft.VrrpNetwork;
 import io.kubegraft.graft.VrrpNetwork.Member;
 import io.kubegraft.graft.step.StepException;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.graft.HostThatTells;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.Work;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.controlplane;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.plan.step.UpgradeAction;
 import java.time.Duration;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.NodeModel.ModelFile.Kind;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile.Kind;
 import io.kubegraft.graft.ShellHost;
 import io.kubegraft.graft.step.StepException;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.EtcdModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.NodeModel.ModelFile.Kind;
+import io.kubegraft.cluster.etcd.EtcdModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile.Kind;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.EtcdProbe;

@@ -2,8 +2,8 @@ package io.kubegraft.graft.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Health;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.kubegraft.graft.etcd;
 
 import static org.awaitility.Awaitility.await;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.call.OpenSsl;

@@ -3,8 +3,8 @@ package io.kubegraft.graft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.Derived.OnHost;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
+import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.join.DonorFiles;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.DnsClient;
+import io.kubegraft.cluster.host.DnsClient;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.plan.step.Action.Finish;

@@ -2,7 +2,7 @@ package io.kubegraft.graft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.DataFolder;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.join.DonorFiles;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.copy.CopyRoutes;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.kubegraft.graft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.kubegraft.cluster.HostPods;
+import io.kubegraft.cluster.host.HostPods;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.HostPodsProbe;

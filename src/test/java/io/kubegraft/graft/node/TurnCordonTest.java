@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.rolling.FakeWorkloads;
 import io.kubegraft.graft.step.StepException;

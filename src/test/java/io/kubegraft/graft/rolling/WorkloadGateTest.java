@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kubegraft.cluster.PodInfo;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Impact;

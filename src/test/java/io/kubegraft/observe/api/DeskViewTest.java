@@ -3,7 +3,7 @@ package io.kubegraft.observe.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.observe.call.ObserveException;
 import java.io.IOException;
 import java.nio.file.Files;

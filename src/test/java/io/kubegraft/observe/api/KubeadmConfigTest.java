@@ -3,8 +3,8 @@ package io.kubegraft.observe.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.observe.call.ObserveException;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.kubegraft.observe.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

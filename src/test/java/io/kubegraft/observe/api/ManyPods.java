@@ -3,7 +3,7 @@ package io.kubegraft.observe.api;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.kubegraft.cluster.Occupancy;
+import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.observe.call.ClientTls;
 import io.kubegraft.observe.call.OpenSsl;
 import java.io.ByteArrayOutputStream;

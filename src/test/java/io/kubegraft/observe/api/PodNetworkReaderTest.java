@@ -2,10 +2,10 @@ package io.kubegraft.observe.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.AddressPool;
-import io.kubegraft.cluster.Cidr;
-import io.kubegraft.cluster.DaemonSet;
-import io.kubegraft.cluster.PodNetwork;
+import io.kubegraft.cluster.node.AddressPool;
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.PodNetwork;
+import io.kubegraft.cluster.value.Cidr;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

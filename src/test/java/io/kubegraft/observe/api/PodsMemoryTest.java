@@ -3,8 +3,8 @@ package io.kubegraft.observe.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.observe.host.LocalHost;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

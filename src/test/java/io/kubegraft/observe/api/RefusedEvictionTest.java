@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

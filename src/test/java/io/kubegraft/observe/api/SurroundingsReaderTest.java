@@ -2,7 +2,7 @@ package io.kubegraft.observe.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Surroundings;
+import io.kubegraft.cluster.upgrade.Surroundings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.kubegraft.observe.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.kubegraft.observe.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiUse;
+import io.kubegraft.cluster.upgrade.ApiUse;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.observe.api.KubeApi;

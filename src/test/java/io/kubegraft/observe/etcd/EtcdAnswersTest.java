@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Reported;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.plan.role.HostPort;
 import java.util.List;
 import java.util.Map;

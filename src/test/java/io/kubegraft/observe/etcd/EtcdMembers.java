@@ -3,7 +3,7 @@ package io.kubegraft.observe.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kubegraft.cluster.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.observe.ServerProbes;
 import io.kubegraft.observe.call.ClientTls;
 import io.kubegraft.observe.call.OpenSsl;

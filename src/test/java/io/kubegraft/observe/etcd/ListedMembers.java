@@ -1,7 +1,7 @@
 package io.kubegraft.observe.etcd;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdMember;
 import java.util.List;
 import java.util.Map;
 

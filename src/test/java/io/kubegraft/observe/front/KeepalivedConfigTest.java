@@ -2,7 +2,7 @@ package io.kubegraft.observe.front;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiFront.Unclear;
+import io.kubegraft.cluster.controlplane.ApiFront.Unclear;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

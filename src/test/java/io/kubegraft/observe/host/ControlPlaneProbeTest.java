@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.call.OpenSsl;

@@ -3,9 +3,9 @@ package io.kubegraft.observe.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.Derived.OnHost;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.observe.call.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Files;

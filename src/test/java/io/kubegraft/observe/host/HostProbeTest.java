@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.remote.RemoteException;
 import java.io.FileInputStream;

@@ -2,8 +2,8 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostFacts.Kept;
-import io.kubegraft.cluster.HostFacts.Resolver;
+import io.kubegraft.cluster.host.HostFacts.Kept;
+import io.kubegraft.cluster.host.HostFacts.Resolver;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

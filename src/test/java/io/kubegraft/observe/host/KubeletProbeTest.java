@@ -3,7 +3,7 @@ package io.kubegraft.observe.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kubegraft.cluster.KubeletSetup;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.call.ObserveException;
 import java.nio.charset.StandardCharsets;

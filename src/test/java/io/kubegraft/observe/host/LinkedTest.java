@@ -3,7 +3,7 @@ package io.kubegraft.observe.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.Linked;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
 import java.io.ByteArrayOutputStream;

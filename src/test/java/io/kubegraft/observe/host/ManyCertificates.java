@@ -1,6 +1,6 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.CertificateSurvey;
+import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;

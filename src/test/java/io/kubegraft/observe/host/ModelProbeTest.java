@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kubegraft.cluster.Linked;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.NodeModel.ModelFile.Kind;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.NodeModel.ModelFile.Kind;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.remote.Output;
 import java.io.IOException;

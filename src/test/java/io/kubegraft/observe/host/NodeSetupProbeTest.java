@@ -2,7 +2,7 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeSetup;
+import io.kubegraft.cluster.node.NodeSetup;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.kubegraft.observe.host;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ClusterSettings;
-import io.kubegraft.cluster.Component;
-import io.kubegraft.cluster.ControlPlaneModel;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.observe.api.KubeadmConfig;
 import java.io.IOException;
 import java.io.InputStream;

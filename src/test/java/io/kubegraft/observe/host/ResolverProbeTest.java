@@ -2,8 +2,8 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.DnsClient;
-import io.kubegraft.cluster.HostFacts.Resolver;
+import io.kubegraft.cluster.host.DnsClient;
+import io.kubegraft.cluster.host.HostFacts.Resolver;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

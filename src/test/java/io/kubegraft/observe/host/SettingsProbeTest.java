@@ -2,7 +2,7 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.SettingsFiles;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,8 +2,8 @@ package io.kubegraft.observe.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeModel.ModelFile;
-import io.kubegraft.cluster.Site;
+import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.cluster.node.Site;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

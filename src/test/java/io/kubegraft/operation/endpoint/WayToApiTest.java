@@ -2,8 +2,8 @@ package io.kubegraft.operation.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.WayToApi;
-import io.kubegraft.cluster.WayToApi.Proxied;
+import io.kubegraft.cluster.host.WayToApi;
+import io.kubegraft.cluster.host.WayToApi.Proxied;
 import io.kubegraft.graft.RootedHost;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.kubegraft.operation.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Installed;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.Installed;
+import io.kubegraft.cluster.host.SettingsFiles;
+import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;

@@ -2,10 +2,10 @@ package io.kubegraft.operation.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.KubeletSetup;
-import io.kubegraft.cluster.Node;
-import io.kubegraft.cluster.RunningVersions;
+import io.kubegraft.cluster.node.KubeletSetup;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.upgrade.RunningVersions;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.UpgradeWorld;

@@ -1,23 +1,23 @@
 package io.kubegraft.plan.certificates;
 
-import static io.kubegraft.cluster.CertificateUse.ADMIN;
-import static io.kubegraft.cluster.CertificateUse.ADMIN_COPY;
-import static io.kubegraft.cluster.CertificateUse.APISERVER;
-import static io.kubegraft.cluster.CertificateUse.APISERVER_LOOPBACK;
-import static io.kubegraft.cluster.CertificateUse.CA;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_CLIENT;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_SERVING;
-import static io.kubegraft.cluster.CertificateUse.SCHEDULER;
-import static io.kubegraft.cluster.HostCertificate.DAY;
+import static io.kubegraft.cluster.certificates.CertificateUse.ADMIN;
+import static io.kubegraft.cluster.certificates.CertificateUse.ADMIN_COPY;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER_LOOPBACK;
+import static io.kubegraft.cluster.certificates.CertificateUse.CA;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_SERVING;
+import static io.kubegraft.cluster.certificates.CertificateUse.SCHEDULER;
+import static io.kubegraft.cluster.certificates.HostCertificate.DAY;
 import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Answer;
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.CertificateUse;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.HostCertificate;
-import io.kubegraft.cluster.HostTrust;
+import io.kubegraft.cluster.certificates.Answer;
+import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.cluster.certificates.HostCertificate;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
@@ -197,9 +197,11 @@ class RenewalTest {
   void aControlPlanesKubeletRestartsLastAndWithNoServersCertificate() {
     List<Step> steps = all().steps();
 
-    assertThat(steps.stream().filter(Step::restartsKubelet).map(Step::host)).containsExactly(WORKER, TWO, ONE);
+    assertThat(steps.stream().filter(Step::restartsKubelet).map(Step::host))
+        .containsExactly(WORKER, TWO, ONE);
     assertThat(steps.getLast().restartsKubelet()).isTrue();
-    assertThat(batch(all(), steps.getLast().id()).items()).allMatch(CertificateRestarts::isOfKubelet);
+    assertThat(batch(all(), steps.getLast().id()).items())
+        .allMatch(CertificateRestarts::isOfKubelet);
   }
 
   @Test

@@ -1,14 +1,14 @@
 package io.kubegraft.plan.certificates;
 
-import static io.kubegraft.cluster.CertificateUse.ADMIN;
-import static io.kubegraft.cluster.CertificateUse.APISERVER;
-import static io.kubegraft.cluster.CertificateUse.APISERVER_KUBELET_CLIENT;
-import static io.kubegraft.cluster.CertificateUse.APISERVER_LOOPBACK;
-import static io.kubegraft.cluster.CertificateUse.CONTROLLER_MANAGER;
-import static io.kubegraft.cluster.CertificateUse.ETCD_SERVER;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_CLIENT;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_SERVING;
-import static io.kubegraft.cluster.HostCertificate.DAY;
+import static io.kubegraft.cluster.certificates.CertificateUse.ADMIN;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER_KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER_LOOPBACK;
+import static io.kubegraft.cluster.certificates.CertificateUse.CONTROLLER_MANAGER;
+import static io.kubegraft.cluster.certificates.CertificateUse.ETCD_SERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_SERVING;
+import static io.kubegraft.cluster.certificates.HostCertificate.DAY;
 import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,15 +2,15 @@ package io.kubegraft.plan.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiPods;
-import io.kubegraft.cluster.CaChange;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.HostTrust;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
-import io.kubegraft.cluster.Rotated;
-import io.kubegraft.cluster.Rotation;
-import io.kubegraft.cluster.Rotation.Stage;
+import io.kubegraft.cluster.certificates.CaChange;
+import io.kubegraft.cluster.certificates.HostTrust;
+import io.kubegraft.cluster.certificates.Rotated;
+import io.kubegraft.cluster.certificates.Rotation;
+import io.kubegraft.cluster.certificates.Rotation.Stage;
+import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;

@@ -1,14 +1,14 @@
 package io.kubegraft.plan.certificates;
 
-import static io.kubegraft.cluster.CertificateUse.ADMIN;
-import static io.kubegraft.cluster.CertificateUse.APISERVER;
-import static io.kubegraft.cluster.CertificateUse.CA;
-import static io.kubegraft.cluster.CertificateUse.ETCD_SERVER;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.ADMIN;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.CA;
+import static io.kubegraft.cluster.certificates.CertificateUse.ETCD_SERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_CLIENT;
 import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.CertificateUse;
+import io.kubegraft.cluster.certificates.CertificateUse;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;

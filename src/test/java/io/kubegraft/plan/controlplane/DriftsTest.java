@@ -2,15 +2,15 @@ package io.kubegraft.plan.controlplane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.ApiFront;
-import io.kubegraft.cluster.ApiServer;
-import io.kubegraft.cluster.ClusterSettings;
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.controlplane.Drift.Place;
 import java.time.Instant;
 import java.util.ArrayList;

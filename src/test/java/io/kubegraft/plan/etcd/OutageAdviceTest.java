@@ -2,10 +2,10 @@ package io.kubegraft.plan.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
 import io.kubegraft.cluster.Outage;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;

@@ -2,9 +2,9 @@ package io.kubegraft.plan.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdMember;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@ package io.kubegraft.plan.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostFacts;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.problem.Operator;

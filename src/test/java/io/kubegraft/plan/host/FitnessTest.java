@@ -3,10 +3,10 @@ package io.kubegraft.plan.host;
 import static io.kubegraft.plan.host.Sample.CA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.DataFolder;
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.NodeModel;
-import io.kubegraft.cluster.Reach;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.cluster.value.DataFolder;
 import io.kubegraft.plan.host.Expectations.Cluster;
 import io.kubegraft.plan.host.Expectations.Donor;
 import io.kubegraft.plan.host.Expectations.Neighbour;

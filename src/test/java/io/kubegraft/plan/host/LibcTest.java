@@ -2,8 +2,8 @@ package io.kubegraft.plan.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostFacts;
-import io.kubegraft.cluster.Linked;
+import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.value.Linked;
 import io.kubegraft.plan.host.Expectations.Donor;
 import io.kubegraft.problem.Operator;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.kubegraft.plan.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.HostFacts.Leftovers;
+import io.kubegraft.cluster.host.HostFacts.Leftovers;
 import io.kubegraft.plan.host.Sample;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

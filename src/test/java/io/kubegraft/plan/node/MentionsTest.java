@@ -2,8 +2,8 @@ package io.kubegraft.plan.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Dependents.Setting;
-import io.kubegraft.cluster.Dependents.Workload;
+import io.kubegraft.cluster.rolling.Dependents.Setting;
+import io.kubegraft.cluster.rolling.Dependents.Workload;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;

@@ -2,7 +2,7 @@ package io.kubegraft.plan.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.NodeModel;
+import io.kubegraft.cluster.node.NodeModel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

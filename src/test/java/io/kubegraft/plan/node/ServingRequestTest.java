@@ -2,7 +2,7 @@ package io.kubegraft.plan.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.SigningRequest;
+import io.kubegraft.cluster.node.SigningRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

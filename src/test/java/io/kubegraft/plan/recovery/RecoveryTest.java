@@ -2,11 +2,11 @@ package io.kubegraft.plan.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.EtcdRemains;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.EtcdSurvey;
-import io.kubegraft.cluster.EtcdSurvey.Found;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.etcd.EtcdRemains;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
+import io.kubegraft.cluster.etcd.EtcdSurvey.Found;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;

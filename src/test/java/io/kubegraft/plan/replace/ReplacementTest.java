@@ -2,8 +2,8 @@ package io.kubegraft.plan.replace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Health;
-import io.kubegraft.cluster.Node;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;

@@ -3,7 +3,7 @@ package io.kubegraft.plan.rolling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.EndpointUse;
+import io.kubegraft.cluster.controlplane.EndpointUse;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;

@@ -2,11 +2,11 @@ package io.kubegraft.plan.rolling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Occupancy;
-import io.kubegraft.cluster.PodInfo;
-import io.kubegraft.cluster.Resources;
-import io.kubegraft.cluster.Workload;
-import io.kubegraft.cluster.WorkloadSurvey;
+import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
+import io.kubegraft.cluster.rolling.Workload;
+import io.kubegraft.cluster.rolling.WorkloadSurvey;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Impact;

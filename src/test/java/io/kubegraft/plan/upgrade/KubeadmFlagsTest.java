@@ -2,7 +2,7 @@ package io.kubegraft.plan.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.SettingsFiles;
+import io.kubegraft.cluster.host.SettingsFiles;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.step.Refusal;

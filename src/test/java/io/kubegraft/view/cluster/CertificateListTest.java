@@ -1,16 +1,16 @@
 package io.kubegraft.view.cluster;
 
-import static io.kubegraft.cluster.CertificateUse.ADMIN;
-import static io.kubegraft.cluster.CertificateUse.APISERVER;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_CLIENT;
-import static io.kubegraft.cluster.CertificateUse.KUBELET_SERVING;
-import static io.kubegraft.cluster.HostCertificate.DAY;
+import static io.kubegraft.cluster.certificates.CertificateUse.ADMIN;
+import static io.kubegraft.cluster.certificates.CertificateUse.APISERVER;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_CLIENT;
+import static io.kubegraft.cluster.certificates.CertificateUse.KUBELET_SERVING;
+import static io.kubegraft.cluster.certificates.HostCertificate.DAY;
 import static io.kubegraft.plan.certificates.Surveys.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.HostCertificate;
+import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.view.text.Look;
 import java.io.IOException;

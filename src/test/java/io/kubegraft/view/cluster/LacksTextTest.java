@@ -3,9 +3,9 @@ package io.kubegraft.view.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.HostItem;
-import io.kubegraft.cluster.Lack;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.host.HostItem;
+import io.kubegraft.cluster.host.Lack;
 import io.kubegraft.view.SampleClusters;
 import io.kubegraft.view.text.Look;
 import java.io.IOException;

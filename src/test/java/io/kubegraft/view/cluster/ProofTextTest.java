@@ -2,7 +2,7 @@ package io.kubegraft.view.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubegraft.cluster.Downtime;
+import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;

@@ -3,10 +3,10 @@ package io.kubegraft.view.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.Derived;
-import io.kubegraft.cluster.EtcdAlarm;
-import io.kubegraft.cluster.EtcdState;
-import io.kubegraft.cluster.Health;
+import io.kubegraft.cluster.controlplane.Derived;
+import io.kubegraft.cluster.etcd.EtcdAlarm;
+import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.view.SampleClusters;
 import java.util.LinkedHashMap;

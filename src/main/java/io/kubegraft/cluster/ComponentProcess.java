@@ -1,4 +1,0 @@
-package io.kubegraft.cluster;
-
-/// The main process of a node's component, such as the kubelet or etcd.
-public record ComponentProcess(long pid, long uptimeSeconds) {}

@@ -1,9 +1,0 @@
-package io.kubegraft.cluster;
-
-import java.util.Optional;
-
-/// A program on a host.
-///
-/// @param version as it says itself
-/// @param owner the package that it is from
-public record Installed(String version, Optional<String> owner) {}

@@ -1,6 +1,0 @@
-package io.kubegraft.cluster;
-
-/// @param version the tag of its image
-/// @param stuck whether it ends after each start, or can't be started
-public record KubeProxyPod(
-    String name, String node, String version, boolean ready, int restarts, boolean stuck) {}

@@ -1,0 +1,5 @@
+/// Certificates, CAs and keys, and their rotations.
+@NullMarked
+package io.kubegraft.cluster.certificates;
+
+import org.jspecify.annotations.NullMarked;
