@@ -209,6 +209,14 @@ class HouseTest {
           entry("observe.host", Set.of("observe.call", "observe.front")),
           entry("observe.api", Set.of("observe.call")),
           entry("observe.etcd", Set.of("observe.call")),
+          entry("cli.login", Set.of()),
+          entry("cli.option", Set.of("cli.login")),
+          entry("cli.runs", Set.of("cli.option")),
+          entry("cli.backup", Set.of("cli.login", "cli.option")),
+          entry("cli.certificates", Set.of("cli.login", "cli.option")),
+          entry("cli.host", Set.of("cli.login", "cli.option")),
+          entry("cli.remove", Set.of("cli.login", "cli.option")),
+          entry("cli.upgrade", Set.of("cli.login", "cli.option")),
           entry("view.text", Set.of()),
           entry("view.plan", Set.of("view.text")),
           entry("view.run", Set.of("view.text", "view.plan")),
@@ -446,7 +454,7 @@ class HouseTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            HOUSE + "cli", HOUSE + "operation..", HOUSE + "session", HOUSE + "view..")
+            HOUSE + "cli..", HOUSE + "operation..", HOUSE + "session", HOUSE + "view..")
         .should()
         .accessField(System.class, "out")
         .orShould()

@@ -1,5 +1,15 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.ClusterOptions;
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.option.DowntimeOption;
+import io.kubegraft.cli.option.GrowingOptions;
+import io.kubegraft.cli.option.InventoryOptions;
+import io.kubegraft.cli.option.OutputOptions;
+import io.kubegraft.cli.option.PlanningCommand;
+import io.kubegraft.cli.option.SourceOptions;
+import io.kubegraft.cli.option.StageOption;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.AgreedPlan;
 import io.kubegraft.session.Change;
@@ -98,7 +108,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
   /// @param login options of logging in, as given now: they count more than those then
   private static PlanningCommand command(PlanFile plan, List<String> words, List<String> login) {
     try {
-      return CommandLineText.parse(words, login);
+      return CommandParsing.parse(words, login);
     } catch (ParameterException e) {
       throw plan.damaged(e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.option.Choice;
 import io.kubegraft.manual.CompletionShell;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.ExitCode;
@@ -49,7 +50,7 @@ final class CompletionCommand implements Callable<Integer> {
     }
 
     @Override
-    RuntimeException refusal(String value, String words) {
+    protected RuntimeException refusal(String value, String words) {
       return new InputException(
           "there is no completion for " + value + ": " + words,
           Next.here("kubegraft completion bash"));

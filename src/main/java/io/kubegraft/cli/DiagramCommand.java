@@ -1,5 +1,6 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.option.ClusterOptions;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Refusal;

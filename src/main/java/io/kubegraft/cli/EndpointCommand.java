@@ -1,5 +1,13 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.option.DowntimeOption;
+import io.kubegraft.cli.option.OutputOptions;
+import io.kubegraft.cli.option.PlanOrDoOptions;
+import io.kubegraft.cli.option.PlanningCommand;
+import io.kubegraft.cli.option.RunOptions;
+import io.kubegraft.cli.option.SourceOptions;
 import io.kubegraft.operation.endpoint.SetEndpoint;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.problem.Next;

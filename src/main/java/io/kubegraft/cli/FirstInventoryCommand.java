@@ -1,5 +1,7 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.OptionalInventory;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.api.DeskView;

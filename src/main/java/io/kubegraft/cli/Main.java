@@ -1,5 +1,20 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.backup.BackupCommand;
+import io.kubegraft.cli.backup.DefragCommand;
+import io.kubegraft.cli.backup.RecoverCommand;
+import io.kubegraft.cli.backup.RestoreCommand;
+import io.kubegraft.cli.certificates.CertsCommand;
+import io.kubegraft.cli.host.CheckCommand;
+import io.kubegraft.cli.host.RebootCommand;
+import io.kubegraft.cli.host.TrustCommand;
+import io.kubegraft.cli.host.VerifyCommand;
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.remove.RemoveCommand;
+import io.kubegraft.cli.remove.ReplaceCommand;
+import io.kubegraft.cli.runs.RunsCommand;
+import io.kubegraft.cli.upgrade.FetchCommand;
+import io.kubegraft.cli.upgrade.UpgradeCommand;
 import io.kubegraft.session.Logs;
 import java.util.List;
 import java.util.Objects;

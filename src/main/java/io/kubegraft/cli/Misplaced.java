@@ -1,5 +1,7 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.option.Inventories;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.InputException;
 import java.io.File;
@@ -7,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -21,15 +22,7 @@ final class Misplaced {
   private static final String LIMIT = "--limit";
   private static final List<String> EXAMPLE = List.of(INVENTORY, "inventory.ini");
 
-  /// What no host is called.
-  private static final Pattern FILE = Pattern.compile(".*/.*|.*\\.(?:ini|ya?ml)");
-
   private Misplaced() {}
-
-  /// Whether a word in the place of a host names an inventory.
-  static boolean isInventory(String word) {
-    return FILE.matcher(word).matches();
-  }
 
   /// @param args all that follows `kubegraft`
   static Optional<InputException> told(UnmatchedArgumentException problem, List<String> args) {
@@ -46,7 +39,8 @@ final class Misplaced {
       return Optional.empty();
     }
     ParseResult parsed = command.getParseResult();
-    if (unknown.stream().allMatch(word -> isInventory(word) || new File(word).exists())) {
+    if (unknown.stream()
+        .allMatch(word -> Inventories.isInventory(word) || new File(word).exists())) {
       Set<String> inventories = inventories(parsed);
       inventories.addAll(unknown);
       return missing(INVENTORY, inventories, args);
@@ -70,7 +64,7 @@ final class Misplaced {
         .orElseGet(() ->
             new InputException(
                 "No inventory was given",
-                CommandLineText.typed(with(args, EXAMPLE)).orElse(Next.here("kubegraft --help"))));
+                CommandParsing.typed(with(args, EXAMPLE)).orElse(Next.here("kubegraft --help"))));
   }
 
   private static Optional<InputException> beforeTheCommand(CommandLine program, List<String> args) {
@@ -80,7 +74,7 @@ final class Misplaced {
             .findFirst()
             .orElse(args.size());
     boolean none = at == args.size();
-    return CommandLineText.typed(
+    return CommandParsing.typed(
             with(none ? List.of("plan") : args.subList(at, args.size()), args.subList(0, at)))
         .map(next ->
             new InputException(
@@ -96,7 +90,7 @@ final class Misplaced {
     Set<String> found = new LinkedHashSet<>();
     command.matchedPositionals().stream()
         .flatMap(positional -> positional.originalStringValues().stream())
-        .filter(Misplaced::isInventory)
+        .filter(Inventories::isInventory)
         .forEach(found::add);
     return found;
   }
@@ -107,7 +101,7 @@ final class Misplaced {
     if (words.isEmpty()) {
       return Optional.empty();
     }
-    return CommandLineText.typed(
+    return CommandParsing.typed(
             args.stream()
                 .flatMap(word -> words.contains(word) ? Stream.of(option, word) : Stream.of(word))
                 .toList())

@@ -1,5 +1,9 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.option.Choice;
+import io.kubegraft.cli.option.ClusterOptions;
+import io.kubegraft.cli.option.PlanningCommand;
+import io.kubegraft.cli.option.SaveOptions;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.Forecasts;

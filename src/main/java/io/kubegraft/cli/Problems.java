@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.backup.BackupException;
+import io.kubegraft.cli.option.NoInventoryException;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.inventory.InventoryException;
 import io.kubegraft.observe.call.ApiWords;

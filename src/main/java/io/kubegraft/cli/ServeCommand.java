@@ -1,5 +1,7 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.ShownInventory;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.session.Browser;

@@ -1,5 +1,8 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.OutputOptions;
+import io.kubegraft.cli.option.ShownInventory;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.HostSpec;

@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cli.option.PlanningCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.inventory.InventoryReader;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;

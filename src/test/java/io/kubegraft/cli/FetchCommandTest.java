@@ -3,6 +3,7 @@ package io.kubegraft.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kubegraft.cli.upgrade.FetchCommand;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.ReleaseServer;
 import io.kubegraft.session.ExitCode;

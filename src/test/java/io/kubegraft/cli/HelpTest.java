@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cli.login.SshArguments;
 import io.kubegraft.session.ExitCode;
 import java.io.IOException;
 import java.lang.reflect.Field;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryException;

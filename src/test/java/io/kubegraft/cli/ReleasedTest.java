@@ -89,7 +89,7 @@ class ReleasedTest {
     assertThat(words)
         .containsSequence("--inventory", "examples/2-add-worker.ini")
         .endsWith("--out", file);
-    assertThat(CommandLineText.parse(words, List.of()).request().inventory().hosts())
+    assertThat(CommandParsing.parse(words, List.of()).request().inventory().hosts())
         .contains("k8s-node6");
   }
 

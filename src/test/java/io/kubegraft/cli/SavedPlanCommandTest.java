@@ -2,6 +2,8 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.option.SaveOptions;
 import io.kubegraft.plan.PlannedStory;
 import io.kubegraft.session.ExitCode;
 import io.kubegraft.session.PlanFile;

@@ -2,6 +2,7 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cli.option.PlanningCommand;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
@@ -16,7 +17,7 @@ class UpgradeCommandTest {
   private static final String INVENTORY = "-i examples/4-add-etcd.ini";
 
   private final PlanningCommand command =
-      CommandLineText.parse(
+      CommandParsing.parse(
           List.of(
               ("upgrade --to 1.37 --programs releases --until 2999-01-31T06:00+01:00 --pause -l kube_node "
                       + INVENTORY)

@@ -1,0 +1,5 @@
+/// The commands for certificates.
+@NullMarked
+package io.kubegraft.cli.certificates;
+
+import org.jspecify.annotations.NullMarked;

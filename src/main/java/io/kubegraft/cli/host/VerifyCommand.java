@@ -1,0 +1,84 @@
+package io.kubegraft.cli.host;
+
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.Inventories;
+import io.kubegraft.cli.option.OutputOptions;
+import io.kubegraft.cli.option.SourceOptions;
+import io.kubegraft.inventory.Inventory;
+import io.kubegraft.operation.verify.Verifying;
+import io.kubegraft.plan.trial.Verification;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.session.ExitCode;
+import io.kubegraft.session.InventoryCommand;
+import io.kubegraft.session.Session;
+import io.kubegraft.view.cluster.VerifyText;
+import io.kubegraft.view.run.Views;
+import io.kubegraft.view.text.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/// `kubegraft verify`: the trial that new nodes pass, for nodes in service.
+@Command(
+    name = "verify",
+    description = {
+      "Try nodes with a pod each, and show who reaches whom.",
+      "Each pod resolves a name and reaches the API and pods on other nodes, also with a packet of"
+          + " full size; every API server reaches the kubelet. The pods are deleted afterwards."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:no node is worse than its siblings (what fails on all is a note)",
+      "3:the inventory or the command line is wrong; no host was contacted",
+      "4:a node has failed, the cluster can't be read or refuses the pods, or a run is active",
+      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  # All nodes",
+      "  kubegraft verify -i inventory.ini",
+      "  # One node, beside a sibling",
+      "  kubegraft verify k8s-node6 -i inventory.ini"
+    })
+public final class VerifyCommand implements Callable<Integer>, InventoryCommand {
+  @Mixin private SourceOptions sources = new SourceOptions();
+  @Mixin private SshOptions ssh = new SshOptions();
+  @Mixin private OutputOptions output = new OutputOptions();
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "HOST",
+      description = "Names or patterns from the inventory. Default: all nodes.")
+  private List<String> hosts = new ArrayList<>();
+
+  @Override
+  public Operator operator() {
+    return sources.operator(ssh, Optional.empty());
+  }
+
+  @Override
+  public Integer call() {
+    Inventory inventory = sources.read();
+    Set<String> named = Inventories.select(inventory, "", hosts);
+    try (Session session = Session.open(inventory, ssh)) {
+      return new Verifying(session).of(named).map(this::show).orElse(ExitCode.INTERRUPTED);
+    }
+  }
+
+  private int show(Verification found) {
+    output.print(format ->
+        switch (format) {
+          case TEXT ->
+              VerifyText.render(
+                  found, Views.look(Terminal.Stream.OUT, System.getenv(), operator()));
+          case JSON -> VerifyText.json(found);
+        });
+    return found.passed() ? ExitCode.OK : ExitCode.REFUSED;
+  }
+}

@@ -1,0 +1,19 @@
+package io.kubegraft.cli.option;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// Which inventory, for commands that plan changes.
+public final class InventoryOptions extends LimitedInventory {
+  @Option(
+      names = {"-l", "--limit"},
+      paramLabel = "PATTERN",
+      description = "Change only these hosts, by Ansible's patterns: group, host*, all:!x, a:&b.")
+  private @Nullable String limit;
+
+  @Override
+  Optional<String> limit() {
+    return Optional.ofNullable(limit);
+  }
+}

@@ -1,0 +1,74 @@
+package io.kubegraft.cli.option;
+
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.problem.Next;
+import io.kubegraft.session.InputException;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/// For the commands in which nodes take turns.
+public final class TurnOptions {
+  @Option(
+      names = "--at-once",
+      paramLabel = "N",
+      defaultValue = "1",
+      converter = SshOptions.WholeNumber.class,
+      description =
+          "How many workers are away at the same time, after one alone and then two (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int atOnce;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description =
+          "Begin nothing that is expected to end later: 06:00, 2027-01-31T06:00+01:00, or 1h30m from"
+              + " now. A node that was begun is finished.")
+  private Optional<String> until = Optional.empty();
+
+  @Option(
+      names = "--accept-pending",
+      description =
+          "Continue even if the other nodes have no room for the pods of one that is drained.")
+  private boolean acceptPending;
+
+  @Option(
+      names = "--accept-daemonset",
+      paramLabel = "NAMESPACE/NAME",
+      description =
+          "Don't wait for this DaemonSet's pod on nodes that come back. May be given more than once.")
+  private List<String> acceptedDaemonSets = List.of();
+
+  public static int positive(String option, int value) {
+    if (value < 1) {
+      throw new InputException(
+          option + " is " + value + "; it must be 1 or more", Next.words("leave it out"));
+    }
+    return value;
+  }
+
+  public int atOnce() {
+    return positive("--at-once", atOnce);
+  }
+
+  public Optional<ZonedDateTime> end() {
+    return until.map(text -> EndTime.of(text, ZonedDateTime.now(ZoneId.systemDefault())));
+  }
+
+  /// Said of the command that goes on after a stop.
+  public String continues() {
+    return until.isPresent() ? "continues; add --until for the next window" : "continues";
+  }
+
+  public boolean acceptsPending() {
+    return acceptPending;
+  }
+
+  public Set<String> daemonSets() {
+    return Set.copyOf(acceptedDaemonSets);
+  }
+}

@@ -1,0 +1,103 @@
+package io.kubegraft.cli.remove;
+
+import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.Choice;
+import io.kubegraft.cli.option.CommandLineText;
+import io.kubegraft.cli.option.OutputOptions;
+import io.kubegraft.cli.option.PlanningCommand;
+import io.kubegraft.cli.option.RunOptions;
+import io.kubegraft.cli.option.SourceOptions;
+import io.kubegraft.operation.remove.Remove;
+import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.problem.Operator;
+import io.kubegraft.session.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `kubegraft remove HOST…`: takes nodes out of the cluster. Only what is named is removed.
+@Command(
+    name = "remove",
+    description = {
+      "Remove workers, control planes and etcd members: drain the nodes, remove the members, update"
+          + " everything that names them, delete the nodes and clean the hosts.",
+      "Shows the plan and asks for confirmation first."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:everything is done, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there is something to do",
+      "3:the inventory or the command line is wrong; no host was contacted",
+      "4:refused: nothing was changed",
+      "5:some nodes are removed, others failed or were left out",
+      "6:no node was removed",
+      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  # Show what would be done",
+      "  kubegraft remove k8s-node6 -i inventory.ini --plan",
+      "  # Remove a host that is dead",
+      "  kubegraft remove k8s-node3 --offline -i inventory.ini",
+      "  # Remove only the etcd member of a host; its node stays",
+      "  kubegraft remove k8s-node3 --role etcd -i inventory.ini"
+    })
+public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "HOST",
+      description =
+          "Names from the inventory, of nodes, or of etcd members whose host is in neither.")
+  private List<String> hosts = List.of();
+
+  @Mixin private SourceOptions sources = new SourceOptions();
+  @Mixin private SshOptions ssh = new SshOptions();
+  @Mixin private OutputOptions output = new OutputOptions();
+  @Mixin private RunOptions run = new RunOptions();
+
+  @Option(
+      names = "--role",
+      paramLabel = "all|etcd",
+      defaultValue = "all",
+      converter = PartConverter.class,
+      description = "etcd: remove only the etcd member; the host's node stays (default: all).")
+  private RemovalRequest.Part part = RemovalRequest.Part.ALL;
+
+  @Mixin private LeavingOptions leaving = new LeavingOptions();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Option(
+      names = "--accept-pending",
+      description = "Continue even if the other nodes have no room for the pods.")
+  private boolean acceptPending;
+
+  @Override
+  public Operator operator() {
+    return sources.operator(ssh, Optional.empty()).changingBy(CommandLineText.planned(spec));
+  }
+
+  @Override
+  public Request request() {
+    Remove remove = new Remove(leaving.leavers(hosts, part, acceptPending));
+    return new Request(sources.read(), ssh, leaving.policy(), remove);
+  }
+
+  @Override
+  public Integer call() {
+    return leaving.carryOut(output, run, this, spec);
+  }
+
+  /// `all` or `etcd`, in any case.
+  static final class PartConverter extends Choice<RemovalRequest.Part> {
+    PartConverter() {
+      super(RemovalRequest.Part.class);
+    }
+  }
+}
