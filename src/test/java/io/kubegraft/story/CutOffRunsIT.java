@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,8 +110,7 @@ class CutOffRunsIT {
     Kubegraft elsewhere = new Kubegraft(lab, other);
     LocalProgram.Running first =
         kubegraft.start("apply", "--yes", "--copy-limit", "1M", "-i", inventory);
-    // A slow copy starts again, compressed. In between, the port is free.
-    kubegraft.awaitEvent(first, "step-progress", "files", "programs, compressed");
+    kubegraft.awaitEvent(first, "step-progress", "files", CutOffRunsIT::isSecondStream);
 
     LocalProgram.Ended second = elsewhere.run("apply", "--yes", "--break-lock", "-i", inventory);
     String listens = lab.must("k8s-node6", "ss -Hltnp '( sport = :10250 )'");
@@ -145,6 +146,13 @@ class CutOffRunsIT {
     } finally {
       lab.on("k8s-node4");
     }
+  }
+
+  /// The port is free between a copy's short first stream and its second. The second is compressed,
+  /// and has no total, only if the hosts have a processor to spare.
+  private static boolean isSecondStream(String progress) {
+    Matcher bytes = Pattern.compile("doneBytes\":(\\d+),\"totalBytes\":(\\d+)").matcher(progress);
+    return bytes.find() && 2 * Long.parseLong(bytes.group(1)) > Long.parseLong(bytes.group(2));
   }
 
   private static List<String> kinds(List<JsonNode> journal, String event) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// `./kubegraft` in the lab's network, as an operator starts it, with a state folder of its own.
@@ -157,6 +158,11 @@ final class Kubegraft {
 
   /// Waits until the journal of the run that was just started has such a line.
   void awaitEvent(LocalProgram.Running running, String event, String kind, String text) {
+    awaitEvent(running, event, kind, line -> line.contains(text));
+  }
+
+  void awaitEvent(
+      LocalProgram.Running running, String event, String kind, Predicate<String> wanted) {
     String what = event + " of " + kind;
     Optional<String> found =
         tail()
@@ -167,7 +173,7 @@ final class Kubegraft {
                 line ->
                     line.contains("\"event\":\"" + event + "\"")
                         && line.contains("\"kind\":\"" + kind + "\"")
-                        && line.contains(text));
+                        && wanted.test(line));
     assertThat(found).as("%s, before it exited: %s", what, running.said()).isPresent();
   }
 
