@@ -126,6 +126,7 @@ doctor_is_read_only() { case $(findmnt -no OPTIONS --target "$1") in ro | ro,*) 
 # The hosts bring iptables; the machine itself may have none to try with.
 doctor_try_firewall() {
   command -v nft >/dev/null || return 0
+  unshare --mount true 2>/dev/null || return 0 # doctor_rights reports this
   unshare --net nft add table ip kubegraft_doctor
 }
 

@@ -1,6 +1,7 @@
 package io.kubegraft.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,9 @@ class FlavoursIT {
 
   @Test
   void hostsOfDebian13WithItsSudoOrInRustOrWithUutilsBecomeWorkers(Lab lab) {
+    assumeTrue(
+        LocalProgram.read(Path.of("/etc/os-release")).lines().anyMatch("ID=debian"::equals),
+        "the lab builds Debian 13 hosts from this machine's apt mirror, which must be Debian's");
     lab.blank();
     lab.flavour("k8s-node2", "debian-13");
     lab.flavour("k8s-node3", "sudo-rs");
