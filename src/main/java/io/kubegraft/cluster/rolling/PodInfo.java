@@ -77,4 +77,15 @@ public record PodInfo(
         .filter(by -> by.kind().equals("ReplicaSet") || by.kind().equals("StatefulSet"))
         .isPresent();
   }
+
+  /// The workloads that a pod may belong to if only its `namespace/name` is known. A StatefulSet,
+  /// DaemonSet or Job adds one segment to its own name, and a Deployment two.
+  public static List<String> possibleWorkloads(String fullName) {
+    String owner = withoutLastSegment(fullName);
+    return List.of(owner, withoutLastSegment(owner));
+  }
+
+  private static String withoutLastSegment(String fullName) {
+    return fullName.replaceFirst("-[^-/]+$", "");
+  }
 }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,22 +65,19 @@ record DrainedWorkloads(KubeApi api, String node, Set<String> accepted, Duration
 
   /// Until each has as many ready pods as before, or as are wanted by now.
   private void await(Work.Progress progress) {
-    AtomicInteger looks = new AtomicInteger();
-    new Waiting(limit, PAUSE, progress)
-        .eager()
-        .until(
-            () -> {
-              looks.incrementAndGet();
-              return missing();
-            },
-            Code.UPGRADE_WORKLOADS,
-            Next.kubectl("get pods -A -o wide")
-                .as("shows which are not ready")
-                .then(
-                    Next.kubectl("annotate node " + node + " " + ANNOTATION + "-")
-                        .as("if the run shall not wait for them"))
-                .thenApply());
-    if (looks.get() > 1) {
+    boolean waited =
+        new Waiting(limit, PAUSE, progress)
+            .eager()
+            .until(
+                this::missing,
+                Code.UPGRADE_WORKLOADS,
+                Next.kubectl("get pods -A -o wide")
+                    .as("shows which are not ready")
+                    .then(
+                        Next.kubectl("annotate node " + node + " " + ANNOTATION + "-")
+                            .as("if the run shall not wait for them"))
+                    .thenApply());
+    if (waited) {
       WorkloadGate.awaitPropagation();
     }
     api.nodes().unannotate(node, ANNOTATION);

@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -283,12 +282,10 @@ public final class RollingEngine {
   /// @return whether it had to wait
   private boolean await(Supplier<Optional<Hold>> hold, String situation, Progress progress) {
     List<Hold> last = new ArrayList<>();
-    AtomicInteger looks = new AtomicInteger();
     try {
-      Waiting.exactly(Duration.ofSeconds(gate.terms().seconds()), PAUSE, progress)
+      return Waiting.exactly(Duration.ofSeconds(gate.terms().seconds()), PAUSE, progress)
           .until(
               () -> {
-                looks.incrementAndGet();
                 last.clear();
                 hold.get().ifPresent(last::add);
                 return last.stream().map(it -> situation + ": " + it.why()).findFirst();
@@ -298,6 +295,5 @@ public final class RollingEngine {
     } catch (StepException e) {
       throw WorkloadGate.explain(e, last);
     }
-    return looks.get() > 1;
   }
 }

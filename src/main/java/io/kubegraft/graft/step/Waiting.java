@@ -11,6 +11,7 @@ import io.kubegraft.time.TimeLimits;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -51,11 +52,19 @@ public record Waiting(Duration limit, Duration pause, Progress progress, Duratio
 
   /// @param missing what is still in the way, empty when nothing is
   /// @param code of what it is when time runs out
-  public void until(Supplier<Optional<String>> missing, Code code, Next next) {
-    timeout(missing, next)
+  /// @return whether it had to wait
+  public boolean until(Supplier<Optional<String>> missing, Code code, Next next) {
+    AtomicInteger checks = new AtomicInteger();
+    timeout(
+            () -> {
+              checks.incrementAndGet();
+              return missing.get();
+            },
+            next)
         .ifPresent(why -> {
           throw new StepException(code, why, next);
         });
+    return checks.get() > 1;
   }
 
   /// The same for a step that takes its change back before it fails.

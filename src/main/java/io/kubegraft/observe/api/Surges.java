@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Gives a single-replica Deployment a second replica for a while. A label, set by the same write,
 /// lets any later run scale it back. An annotation would be copied to its ReplicaSet, and stay.
 public final class Surges {
-  static final String LABEL = "kubegraft.io/surged";
+  private static final String LABEL = "kubegraft.io/surged";
 
   private final KubernetesClient client;
   private final KubernetesClient once;
@@ -51,10 +51,10 @@ public final class Surges {
         .withLabel(LABEL)
         .list()
         .getItems()
-        .forEach(it -> end(it.getMetadata().getNamespace() + "/" + it.getMetadata().getName()));
+        .forEach(it -> end(WorkloadReader.name(it)));
   }
 
-  private static boolean isSurged(Deployment deployment) {
+  static boolean isSurged(Deployment deployment) {
     return FromApi.orEmpty(deployment.getMetadata().getLabels()).containsKey(LABEL);
   }
 

@@ -20,7 +20,7 @@ final class WorkloadReader {
   private WorkloadReader() {}
 
   static Workload of(Deployment it) {
-    boolean surged = FromApi.orEmpty(it.getMetadata().getLabels()).containsKey(Surges.LABEL);
+    boolean surged = Surges.isSurged(it);
     int replicas = count(it.getSpec().getReplicas());
     var strategy = Optional.ofNullable(it.getSpec().getStrategy());
     boolean forbidsSurge =
@@ -97,7 +97,7 @@ final class WorkloadReader {
         .findFirst();
   }
 
-  private static String name(HasMetadata it) {
+  static String name(HasMetadata it) {
     return it.getMetadata().getNamespace() + "/" + it.getMetadata().getName();
   }
 

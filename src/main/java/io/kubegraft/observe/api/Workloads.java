@@ -134,7 +134,7 @@ public final class Workloads {
                 FromApi.orEmpty(it.getSpec().getAccessModes()).stream()
                         .anyMatch(mode -> mode.endsWith("Many"))
                     ? ""
-                    : it.getMetadata().getNamespace() + "/" + it.getMetadata().getName())
+                    : WorkloadReader.name(it))
         .stream()
         .filter(name -> !name.isEmpty())
         .collect(Collectors.toSet());

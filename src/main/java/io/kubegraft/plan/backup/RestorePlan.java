@@ -12,6 +12,7 @@ import io.kubegraft.cluster.host.HostPods;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.etcd.BackupFit;
+import io.kubegraft.plan.rolling.ApiImpact;
 import io.kubegraft.plan.rolling.LastReplica;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
@@ -180,11 +181,7 @@ public final class RestorePlan {
       return List.of();
     }
     return Stream.of(
-            List.of(
-                new Impact(
-                    Impact.Kind.API,
-                    "default/kubernetes",
-                    "the Kubernetes API is down until the control planes have started again")),
+            List.of(ApiImpact.impact("down until the control planes have started again")),
             pods().impacts(),
             difference().map(TimeDifference::impacts).orElse(List.of()))
         .flatMap(List::stream)

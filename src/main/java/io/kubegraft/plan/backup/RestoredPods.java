@@ -2,6 +2,7 @@ package io.kubegraft.plan.backup;
 
 import io.kubegraft.cluster.backup.StoredKeys;
 import io.kubegraft.cluster.host.HostPods;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Many;
@@ -43,9 +44,10 @@ record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostP
     Set<String> unchanged = unchanged();
     return running.read().values().stream()
         .flatMap(pods -> pods.names().values().stream())
-        .filter(pod -> !unchanged.contains(pod) && !jobs.contains(owner(pod)))
+        .filter(pod ->
+            !unchanged.contains(pod) && !jobs.contains(PodInfo.possibleWorkloads(pod).getFirst()))
         .map(pod ->
-            Stream.of(owner(pod), owner(owner(pod)))
+            PodInfo.possibleWorkloads(pod).stream()
                 .filter(workloads::contains)
                 .findFirst()
                 .orElse(pod))
@@ -62,10 +64,6 @@ record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostP
   List<String> replacedDaemonSets() {
     Set<String> daemonSets = Set.copyOf(then.names("daemonsets"));
     return impacts().stream().map(Impact::name).filter(daemonSets::contains).toList();
-  }
-
-  private static String owner(String name) {
-    return name.replaceFirst("-[^-/]+$", "");
   }
 
   Optional<Note> withoutCrictl() {

@@ -58,7 +58,7 @@ public final class ApiImpact {
             .anyMatch(what::contains);
   }
 
-  private static Impact impact(String what) {
+  public static Impact impact(String what) {
     return new Impact(Impact.Kind.API, "default/kubernetes", "the Kubernetes API is " + what);
   }
 }

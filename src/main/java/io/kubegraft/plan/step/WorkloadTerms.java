@@ -1,12 +1,12 @@
 package io.kubegraft.plan.step;
 
+import io.kubegraft.cluster.rolling.PodInfo;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// What a run may do to workloads: what its plan has announced, and what the operator has accepted.
 ///
@@ -49,16 +49,13 @@ public record WorkloadTerms(
 
   /// Whether the outage of a Service is expected.
   ///
-  /// @param pods the names of its last endpoints. A Deployment adds two segments to its name, and a
-  ///   StatefulSet one.
+  /// @param pods the names of its last endpoints
   public boolean expects(String service, Collection<String> pods) {
     String namespace = service.substring(0, service.indexOf('/') + 1);
     return accepted.contains(service)
         || announced.contains(service)
         || pods.stream()
-            .map(pod -> pod.replaceFirst("-[^-]+$", ""))
-            .flatMap(owner -> Stream.of(owner, owner.replaceFirst("-[^-]+$", "")))
-            .map(namespace::concat)
+            .flatMap(pod -> PodInfo.possibleWorkloads(namespace + pod).stream())
             .anyMatch(name -> announced.contains(name) || accepted.contains(name));
   }
 }
