@@ -80,7 +80,7 @@ class KubeadmUpgradeIT {
 
       assertThat(failed.oneLine())
           .as("%s", failed)
-          .contains("did not come up as v3.6", "ends after each start", "runs there again")
+          .contains("did not come up as v3.6", "ends after each start", "Rolled back to etcd")
           .contains("flag provided but not defined: -enable-v2");
     }
     changeEtcd(lab, "/--enable-v2/d");
@@ -144,7 +144,9 @@ class KubeadmUpgradeIT {
     assertThat(failed.oneLine())
         .as("%s", failed)
         .contains(
-            oldKubeProxy + " runs there again", "unrecognized feature gate: PodIndexLabel", edit);
+            "Rolled back to " + oldKubeProxy + ".",
+            "unrecognized feature gate: PodIndexLabel",
+            edit);
     lab.must(Lab.CONTROL_PLANE, "KUBE_EDITOR='sed -i /PodIndexLabel/d' kubectl " + edit);
     kubegraft.run(upgrade()).mustBeOk();
     assertThat(lab.kubectl("-n", "kube-system", "get", "daemonset/kube-proxy", IMAGE))

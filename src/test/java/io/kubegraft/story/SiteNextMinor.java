@@ -117,7 +117,8 @@ record SiteNextMinor(
 
       assertThat(failed.oneLine())
           .as("%s", failed)
-          .contains("etcd1 on k8s-node1 did not come up as v3.6", "runs there again", "Nonsense");
+          .contains(
+              "etcd1 on k8s-node1 did not come up as v3.6", "Rolled back to etcd", "Nonsense");
       assertThat(kubegraft.journal())
           .anyMatch(line -> line.path("text").asText().contains("to shorten its log"));
       assertThat(lab.must("k8s-node1", "etcd --version")).contains("etcd Version: 3.5");

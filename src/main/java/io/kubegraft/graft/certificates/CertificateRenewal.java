@@ -2,6 +2,7 @@ package io.kubegraft.graft.certificates;
 
 import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.cluster.certificates.HostCertificates;
+import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.CertificateAction;
@@ -80,38 +81,26 @@ public final class CertificateRenewal implements Work {
       if (proof.isPresent()) {
         files.forgetOld(proof.get().await(progress));
       }
-    } catch (StepException e) {
-      throw back(e, restarted, progress);
-    } catch (RemoteException e) {
-      // A lost connection says nothing of the files: the next run finds them unfinished.
-      throw e.kind() == RemoteException.Kind.COMMAND ? back(e, restarted, progress) : e;
+    } catch (StepException | RemoteException e) {
+      throw rollBack(e, restarted, progress);
     }
     return proof.isEmpty() ? "in place" : "in use";
   }
 
-  private RuntimeException back(RuntimeException why, boolean restarted, Progress progress) {
-    if (!installs
-        || proof.isEmpty()
-        || Thread.currentThread().isInterrupted()
-        || !files.takeBack()) {
+  private RuntimeException rollBack(RuntimeException why, boolean restarted, Progress progress) {
+    if (!installs || proof.isEmpty() || !Rollback.appliesTo(why) || !files.takeBack()) {
       return why;
     }
-    String kubelet = "";
-    try {
-      if (restarted) {
-        files.restart(true, progress);
-      }
-    } catch (StepException e) {
-      if (e.code() != Code.UNSTABLE) {
-        throw e;
-      }
-      kubelet = " The kubelet does not stay up with them either, so the cause is elsewhere.";
-    }
+    String result =
+        Rollback.to(
+            "the old certificates, except expired ones",
+            () ->
+                restarted
+                    ? Rollback.failureOf(() -> files.restart(true, progress))
+                    : Optional.empty());
     return new StepException(
         Code.CERTIFICATE_RENEWAL,
-        why.getMessage()
-            + "\nThe old certificates were put back, unless they have expired."
-            + kubelet,
+        why.getMessage() + "\n" + result,
         Next.on(files.host().name(), "crictl ps -a; journalctl -u kubelet -n 30").thenApply(),
         why);
   }

@@ -5,7 +5,6 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
-import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
@@ -116,28 +115,38 @@ public final class ManagedFile {
   public void change(String text, Runnable load) {
     String before = text();
     boolean due = isLoadDue();
-    host.must(script("keep the file as it is loaded").file("graft/step/keep-loaded.sh"), LIMIT);
+    host.must(
+        script("save the original of " + path)
+            .file("graft/step/original.sh")
+            .then("save_original \"$f\" " + LOADED),
+        LIMIT);
     if (!text.equals(before)) {
       replace(text);
     }
-    Optional<String> failed = failure(load);
+    Optional<String> failed = Rollback.failureOf(load);
     if (failed.isEmpty()) {
       loaded();
       return;
     }
+    // Once the file is as it was, the next plan has the step again without the copy.
+    Runnable unchanged = due ? () -> {} : this::loaded;
     String back = "";
-    if (!text.equals(before)) {
-      replace(before);
+    if (text.equals(before)) {
+      unchanged.run();
+    } else {
       back =
-          failure(load).isEmpty()
-              ? "\nThe old file was put back, and is loaded."
-              : "\nThe old file was put back, and can't be loaded either.";
+          "\n"
+              + Rollback.to(
+                  "the old file",
+                  () -> {
+                    replace(before);
+                    Optional<String> again = Rollback.failureOf(load);
+                    unchanged.run();
+                    return again;
+                  });
     }
     if (due) {
       back += "\nIf you load it by hand, delete " + path + LOADED + " afterwards.";
-    } else {
-      // The file is as it was, so the next plan has the step again without the copy.
-      loaded();
     }
     throw new StepException(
         code,
@@ -152,21 +161,6 @@ public final class ManagedFile {
 
   private void loaded() {
     host.must("rm -f " + Shell.quote(path + LOADED), LIMIT);
-  }
-
-  /// A lost connection and an interruption say nothing of the file: the next run loads it.
-  private static Optional<String> failure(Runnable load) {
-    try {
-      load.run();
-      return Optional.empty();
-    } catch (StepException | RemoteException e) {
-      if (Thread.currentThread().isInterrupted()
-          || (e instanceof RemoteException remote
-              && remote.kind() != RemoteException.Kind.COMMAND)) {
-        throw e;
-      }
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
   }
 
   private Script script(String title) {

@@ -109,32 +109,25 @@ public record StaticPod(Host host, String name) {
       rollout.replace(
           text.equals(before) ? rollout.outdated(text) : rollout.processes().listening(), text);
     } catch (StepException why) {
-      if (Thread.currentThread().isInterrupted()) {
+      if (!Rollback.appliesTo(why)) {
         throw why;
       }
-      // Read before anything is put back: the newest log is that of the one that didn't come up.
-      String said =
-          "%s: its %s did not start with %s: %s\n%s\nThe old manifest was restored"
-              .formatted(
-                  host.name(), server.title(), server.settings(text), why.getMessage(), logs());
-      try {
-        rollout.replace(rollout.outdated(before), before);
-      } catch (StepException e) {
-        throw new StepException(
-            server.code(),
-            said + ", but the " + server.title() + " is still not ready: " + e.getMessage(),
-            server.next(),
-            why);
-      }
+      String log = Rollback.log(this::logs);
+      String result =
+          Rollback.to(
+              "the old manifest, with " + server.settings(before),
+              () -> Rollback.failureOf(() -> rollout.replace(rollout.outdated(before), before)));
       throw new StepException(
           server.code(),
-          said
-              + ". The "
-              + server.title()
-              + " is ready again, with "
-              + server.settings(before)
-              + ".",
-          Next.words("fix what the log shows").thenApply(),
+          "%s: its %s did not start with %s: %s\n%s%s"
+              .formatted(
+                  host.name(),
+                  server.title(),
+                  server.settings(text),
+                  why.getMessage(),
+                  result,
+                  log),
+          server.next(),
           why);
     }
   }

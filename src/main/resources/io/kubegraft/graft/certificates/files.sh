@@ -2,12 +2,11 @@
 # A new certificate and key take the place of old ones. Until they are proven, the old ones lie beside them. The copy
 # of the certificate's file says that a renewal is unfinished: it is made last, and deleted first.
 . ../../observe/host/credential.sh
+. ../step/original.sh
 . ../step/replace.sh
 set -eu
 umask 077
 aside=.kubegraft-old
-
-keep() { cp -pL "$1" "$1.kubegraft" && { sync "$1.kubegraft" 2>/dev/null || sync; } && mv -f "$1.kubegraft" "$1$aside"; }
 
 # both FILE KEY_FILE NEW NEW_KEY. etcd reads the two files at every handshake, so the renames follow each other at once.
 both() (
@@ -64,8 +63,10 @@ install_pair() (
       echo "$3 has changed meanwhile, or is the key of another certificate, too" >&2
       exit 1
     fi
-    [ "$3" = "$2" ] || keep "$3"
-    keep "$2"
+    # A copy of the key alone is stale: the certificate's copy is deleted first.
+    rm -f "$3$aside"
+    save_original "$3" "$aside"
+    save_original "$2" "$aside"
   elif [ "$3" != "$2" ]; then
     # An earlier run's pair is in place. The old one comes back first: then a kill leaves no certificate without its key.
     both "$2" "$2" "$2$aside" "$2$aside"

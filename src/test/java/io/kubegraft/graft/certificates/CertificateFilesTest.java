@@ -333,7 +333,7 @@ class CertificateFilesTest {
     Work work = CertificateRenewal.within(Duration.ZERO, files(KUBELET_SERVING, SERVING));
 
     assertThatThrownBy(() -> work.act((_, _, _) -> {}))
-        .hasMessageContainingAll("no server answers", "put back");
+        .hasMessageContainingAll("no server answers", "Rolled back");
 
     sh("cmp serving.crt %s; cmp serving.key %s".formatted(SERVING, SERVING_KEY));
     assertThat(sh("ls /var/lib/kubelet/pki/")).doesNotContain("kubegraft");
@@ -347,7 +347,7 @@ class CertificateFilesTest {
             + SERVING);
     Work work = CertificateRenewal.within(Duration.ZERO, files(KUBELET_SERVING, SERVING));
 
-    assertThatThrownBy(() -> work.act((_, _, _) -> {})).hasMessageNotContaining("put back");
+    assertThatThrownBy(() -> work.act((_, _, _) -> {})).hasMessageNotContaining("Rolled back");
 
     assertRenewed(SERVING, SERVING_KEY);
   }

@@ -10,7 +10,6 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.api.AgainstFakeApi;
 import io.kubegraft.observe.call.TlsDoor;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
-import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -510,12 +509,10 @@ class ApiServerUpdateTest extends AgainstFakeApi {
                             + ": timed out after 8 s: k8s-node1: its API server does not run yet")
                     .hasMessageContaining("F1127 unknown flag")
                     .hasMessageContaining(
-                        "The old manifest was restored. The API server is ready again, with"
-                            + " --etcd-servers="
-                            + ONE
-                            + ".")
-                    .extracting(StepException::next)
-                    .isEqualTo(Next.words("fix what the log shows").thenApply()));
+                        "Rolled back to the old manifest, with --etcd-servers=" + ONE + ".")
+                    .extracting(it -> e.next().toString())
+                    .asString()
+                    .contains("journalctl -u kubelet"));
     assertThat(host.text(ApiServerManifest.PATH)).isEqualTo(before);
     assertThat(names("/etc/kubernetes/manifests")).containsExactly("kube-apiserver.yaml");
     assertThat(work(List.of("node1"), ONE).check()).isTrue();
@@ -529,8 +526,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
     assertThatThrownBy(() -> work(List.of("node1"), ONE, TWO).act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
         .hasMessageContaining("the kubelet did not apply the new " + ApiServerManifest.PATH)
-        .hasMessageContaining(
-            "was restored. The API server is ready again, with --etcd-servers=" + ONE);
+        .hasMessageContaining("Rolled back to the old manifest, with --etcd-servers=" + ONE + ".");
     assertThat(host.text(ApiServerManifest.PATH)).isEqualTo(before);
     assertThat(host.has("/proc/4242")).isTrue();
     assertThat(work(List.of("node1"), ONE).check()).isTrue();

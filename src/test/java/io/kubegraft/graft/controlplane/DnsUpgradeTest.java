@@ -108,7 +108,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
 
       assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
           .hasMessageContainingAll(
-              "CoreDNS v1.14.6 did not get ready", OLD + " could not be put back");
+              "CoreDNS v1.14.6 did not get ready", "The rollback to " + OLD + " failed");
     }
   }
 

@@ -162,7 +162,7 @@ class HaproxyUpdateTest {
             () -> update(Map.of("k8s-node1", first, "k8s-node2", second)).act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
         .hasMessageContaining("no-such-word")
-        .hasMessageContaining("The old file was put back");
+        .hasMessageContaining("Rolled back to the old file");
     assertThat(host.text(HaproxyConfig.PATH)).isEqualTo(broken);
     assertThat(haproxy.isAlive()).isTrue();
   }

@@ -198,7 +198,7 @@ class KeepalivedUpdateTest {
     assertThatThrownBy(() -> update(List.of("fd00::4"), List.of()))
         .isInstanceOf(StepException.class)
         .hasMessageContaining("MUST be of the same family")
-        .hasMessageContaining("The old file was put back, and is loaded");
+        .hasMessageContaining("Rolled back to the old file.");
     assertThat(host.files.text(KeepalivedConfig.PATH)).isEqualTo(text);
 
     update(List.of("10.0.0.4"), List.of());

@@ -112,7 +112,8 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
     assertThatThrownBy(() ->
             new KubeProxyUpgrade(api, Version.parse("v1.37.0").orElseThrow())
                 .settle((_, _, _) -> {}))
-        .hasMessageContainingAll("kube-proxy v1.36.3 does not run on b", OLD + " runs there again");
+        .hasMessageContainingAll(
+            "kube-proxy v1.36.3 does not run on b", "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(fake.get(SET).toString()).doesNotContain(NEW);
   }
 
@@ -132,7 +133,8 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
     replacing(ENDS, false, "b");
 
     assertThatThrownBy(() -> roll(30))
-        .hasMessageContainingAll("kube-proxy v1.36.3 does not run on b", OLD + " runs there again");
+        .hasMessageContainingAll(
+            "kube-proxy v1.36.3 does not run on b", "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(isNew()).isFalse();
   }
 

@@ -148,7 +148,7 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
     assertThat(host.text("/run/restarted").lines()).hasSize(2);
     assertThat(failure)
-        .hasMessageContaining("kubelet v1.35.4 runs there again")
+        .hasMessageContaining("Rolled back to kubelet v1.35.4.")
         .hasMessageContaining("unknown flag");
   }
 
@@ -169,7 +169,7 @@ class KubeletUpgradeTest extends AgainstFakeApi {
 
     assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
         .hasMessageContainingAll(
-            "kubelet.service did not start", "kubelet v1.35.4 runs there again", "can't be read");
+            "kubelet.service did not start", "Rolled back to kubelet v1.35.4.", "can't be read");
   }
 
   @Test

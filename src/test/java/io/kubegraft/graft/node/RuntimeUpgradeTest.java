@@ -97,7 +97,7 @@ class RuntimeUpgradeTest {
     Work upgrade = containerd(PAUSE, "true");
 
     assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
-        .hasMessageContaining("containerd v2.2.9 runs there again")
+        .hasMessageContaining("Rolled back to containerd v2.2.9.")
         .hasMessageContaining("failed to load plugin");
     assertThat(host.text("/usr/local/bin/containerd")).endsWith("echo v2.2.9");
   }
@@ -108,7 +108,7 @@ class RuntimeUpgradeTest {
     host.tool("journalctl", "exit 1");
 
     assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
-        .hasMessageContainingAll("containerd v2.2.9 runs there again", "it can't be read");
+        .hasMessageContainingAll("Rolled back to containerd v2.2.9.", "it can't be read");
   }
 
   @Test
@@ -121,7 +121,7 @@ class RuntimeUpgradeTest {
 
     assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
         .hasMessageContainingAll(
-            "containerd does not serve kubelets", "containerd v2.2.9 could not be put back");
+            "containerd does not serve kubelets", "The rollback to containerd v2.2.9 failed");
   }
 
   @Test

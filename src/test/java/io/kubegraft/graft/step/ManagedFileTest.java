@@ -41,7 +41,7 @@ class ManagedFileTest {
   @Test
   void aTextThatIsRefusedIsTakenBack() {
     assertThatThrownBy(() -> file.change("bad", this::load))
-        .hasMessageContainingAll("line 1 is wrong", "The old file was put back, and is loaded");
+        .hasMessageContainingAll("line 1 is wrong", "Rolled back to the old file.");
 
     assertThat(loaded).containsExactly("old");
     assertThat(file.isLoadDue()).isFalse();
@@ -68,7 +68,7 @@ class ManagedFileTest {
   @Test
   void aProgramThatLoadsNothingLeavesNoCopyThatWouldHideARepairByHand() {
     assertThatThrownBy(() -> file.change("new", () -> host.must("exit 4", Duration.ofSeconds(30))))
-        .hasMessageContaining("The old file was put back, and can't be loaded either");
+        .hasMessageContaining("Rolled back to the old file, but that fails too");
 
     assertThat(file.text()).isEqualTo("old");
     assertThat(file.isLoadDue()).isFalse();
