@@ -256,8 +256,10 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     // For certificates, controllers and kubelets restart beside an API server that must go on.
     boolean named =
         step.action() instanceof CertificateAction || step.action() instanceof TrustAction;
-    return step.disrupts() instanceof Disruption.Restarts(String what, String host)
-            && (!named || what.contains("kube-apiserver") || what.contains("etcd"))
+    return step.disrupts() instanceof Disruption.Restarts(List<String> components, String host)
+            && (!named
+                || components.contains(Disruption.Restarts.API_SERVER)
+                || components.contains(Disruption.Restarts.ETCD))
         ? Optional.ofNullable(servers.get(host)).map(ApiEndpoint::watched)
         : Optional.empty();
   }

@@ -15,7 +15,7 @@ import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.plan.rolling.ApiImpact;
 import io.kubegraft.plan.rolling.LastReplica;
 import io.kubegraft.plan.step.BackupAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
@@ -284,7 +284,7 @@ public final class RestorePlan {
                     .add(
                         host,
                         new BackupAction.Stop(wanted.backup().file()),
-                        new Disruption.Restarts("the kubelet and the control plane", host),
+                        new Restarts(List.of(Restarts.KUBELET, Restarts.CONTROL_PLANE), host),
                         "they remember what etcd will no longer know. The API is away from here on",
                         after))
             .toList();
@@ -314,7 +314,7 @@ public final class RestorePlan {
                 .add(
                     host,
                     new BackupAction.Swap(mark.token()),
-                    new Disruption.Restarts("etcd", host),
+                    new Restarts(Restarts.ETCD, host),
                     "kubegraft never deletes the old data",
                     quiet))
         .toList();
@@ -396,8 +396,9 @@ public final class RestorePlan {
                   .add(
                       host,
                       new BackupAction.RestartNode(node, planes().getFirst(), worker),
-                      new Disruption.Restarts(
-                          worker ? "the kubelet and kube-proxy" : "kube-proxy", host),
+                      new Restarts(
+                          worker ? List.of(Restarts.KUBELET, "kube-proxy") : List.of("kube-proxy"),
+                          host),
                       "else pods and rules stay that the API no longer knows",
                       serving));
         });

@@ -11,7 +11,6 @@ import io.kubegraft.plan.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// What restarts for new certificates, and what clients feel of it.
 final class CertificateRestarts {
@@ -37,11 +36,8 @@ final class CertificateRestarts {
 
   /// What clients feel of these steps where no other server takes over.
   static Optional<Note> alone(List<Step> steps, ClusterState state) {
-    String restarts =
-        steps.stream()
-            .map(step -> step.disrupts() instanceof Disruption.Restarts(String what, _) ? what : "")
-            .collect(Collectors.joining(" "));
-    if (restarts.contains("kube-apiserver") && state.api().servers().size() == 1) {
+    List<String> restarts = steps.stream().flatMap(step -> step.restarted().stream()).toList();
+    if (restarts.contains(Disruption.Restarts.API_SERVER) && state.api().servers().size() == 1) {
       return Optional.of(
           new Note(
               "there is only one API server: the API is away for some seconds while it restarts"));
@@ -49,6 +45,7 @@ final class CertificateRestarts {
     return Optional.of(
             new Note(
                 "etcd has no member to spare: the API is away for some seconds while one restarts"))
-        .filter(_ -> restarts.contains("etcd") && state.etcd().voters().size() < 3);
+        .filter(
+            _ -> restarts.contains(Disruption.Restarts.ETCD) && state.etcd().voters().size() < 3);
   }
 }

@@ -15,7 +15,7 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
@@ -230,7 +230,7 @@ public final class Renewal {
                 .add(
                     host,
                     new CertificateAction.RestartApiServer(),
-                    new Disruption.Restarts("kube-apiserver", host),
+                    new Restarts(Restarts.API_SERVER, host),
                     ends + "; it makes a new one only at a start",
                     last));
   }

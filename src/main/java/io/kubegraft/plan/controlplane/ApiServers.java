@@ -13,6 +13,7 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
@@ -135,9 +136,7 @@ public final class ApiServers {
                     new ControlPlaneAction.UpdateApiServer(
                         host.nodeName(), stale ? etcdUrls : itsOwn(host, etcdUrls), sans),
                     // A new certificate alone is taken up by the server that runs.
-                    stale
-                        ? new Disruption.Restarts("kube-apiserver", host.name())
-                        : Disruption.none(),
+                    stale ? new Restarts(Restarts.API_SERVER, host.name()) : Disruption.none(),
                     why(
                         stale,
                         EtcdEndpoints.serversLack(host, state, etcdUrls),

@@ -15,7 +15,7 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
@@ -73,7 +73,7 @@ public final class LeavingServers {
                   .add(
                       host.name(),
                       new ControlPlaneAction.UpdateApiServer(host.nodeName(), urls, List.of()),
-                      new Disruption.Restarts("kube-apiserver", host.name()),
+                      new Restarts(Restarts.API_SERVER, host.name()),
                       "it must ask only members that stay"
                           + (onlyOne
                               ? "; it is the only API server: the API is down for some seconds while it"

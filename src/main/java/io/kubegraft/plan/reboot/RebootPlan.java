@@ -20,6 +20,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.NodeTrial;
@@ -299,7 +300,7 @@ public final class RebootPlan {
         section.add(
             name,
             new RebootAction.Reboot(wanted.round(), perhaps, duties(host), others),
-            new Disruption.Restarts(perhaps ? "the system, if required," : "the system", name),
+            new Restarts(perhaps ? Restarts.SYSTEM_IF_REQUIRED : Restarts.SYSTEM, name),
             hosts.facts(host).flatMap(BootFacts::required).orElse("you asked for it"),
             last);
     return cordons ? uncordon(host, wave, List.of(rebooted)) : rebooted;

@@ -6,7 +6,7 @@ import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.BackupAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Refusal;
@@ -141,7 +141,7 @@ final class RecoverySteps {
               .add(
                   home,
                   new RecoveryAction.Follow(nodeName(home), asks, anew),
-                  new Disruption.Restarts("kube-apiserver", home),
+                  new Restarts(Restarts.API_SERVER, home),
                   "it must serve again before anything else is done",
                   after);
         }
@@ -152,7 +152,7 @@ final class RecoverySteps {
                 entry.getKey(),
                 new RecoveryAction.Follow(
                     nodeName(entry.getKey()), List.of(member.clientUrl()), anew),
-                new Disruption.Restarts("kube-apiserver", entry.getKey()),
+                new Restarts(Restarts.API_SERVER, entry.getKey()),
                 "it still asks members of the old cluster",
                 after);
       }

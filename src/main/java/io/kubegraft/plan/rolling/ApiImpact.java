@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Whether clients lose the Kubernetes API while a plan restarts an API server.
 public final class ApiImpact {
@@ -53,9 +52,7 @@ public final class ApiImpact {
   }
 
   private static boolean restartsApiServer(Step step) {
-    return step.disrupts() instanceof Disruption.Restarts(String what, _)
-        && Stream.of("kube-apiserver", "API server", "control plane", "the system")
-            .anyMatch(what::contains);
+    return step.disrupts() instanceof Disruption.Restarts restarts && restarts.includesApiServer();
   }
 
   public static Impact impact(String what) {

@@ -11,6 +11,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.certificates.CertificateUse;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public sealed interface CertificateAction extends Action {
   /// @param restarts static pods, and `kubelet`
   /// @param worker empty for a control plane or an etcd host
   record Batch(List<Item> items, List<String> restarts, Optional<Worker> worker) {
-    public static final String KUBELET = "kubelet";
+    public static final String KUBELET = Restarts.KUBELET;
 
     public Batch {
       items = List.copyOf(items);
@@ -77,10 +78,7 @@ public sealed interface CertificateAction extends Action {
     }
 
     public Disruption disruption(String host) {
-      return restarts.isEmpty()
-          ? Disruption.none()
-          : new Disruption.Restarts(
-              String.join(", ", restarts).replaceFirst(", ([^,]+)$", " and $1"), host);
+      return restarts.isEmpty() ? Disruption.none() : new Restarts(restarts, host);
     }
 
     List<String> inWords() {

@@ -42,19 +42,20 @@ public record Step(
     return lane;
   }
 
-  /// What it restarts on its own host, in words; empty if nothing.
-  private String restarts() {
-    return disrupts instanceof Disruption.Restarts(String what, String where) && where.equals(host)
-        ? what
-        : "";
+  /// The components that it restarts on its own host.
+  public List<String> restarted() {
+    return disrupts instanceof Disruption.Restarts(List<String> components, String where)
+            && where.equals(host)
+        ? components
+        : List.of();
   }
 
   public boolean restartsKubelet() {
-    return restarts().contains("kubelet") || action.restartsKubelet();
+    return restarted().contains(Disruption.Restarts.KUBELET) || action.restartsKubelet();
   }
 
   public boolean restartsComponents() {
-    return !restarts().isEmpty() || action.restartsKubelet();
+    return !restarted().isEmpty() || action.restartsKubelet();
   }
 
   public boolean drains() {

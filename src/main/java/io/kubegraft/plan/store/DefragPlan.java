@@ -14,6 +14,7 @@ import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
@@ -133,8 +134,10 @@ public final class DefragPlan {
                   ? new StoreAction.DefragFull(member.name())
                   : new StoreAction.Defrag(member.id(), member.name(), stopped),
               stopped
-                  ? new Disruption.Restarts(
-                      data.inPod() ? "etcd, the kubelet and the control plane" : "etcd",
+                  ? new Restarts(
+                      data.inPod()
+                          ? List.of(Restarts.ETCD, Restarts.KUBELET, Restarts.CONTROL_PLANE)
+                          : List.of(Restarts.ETCD),
                       found.host(member))
                   : Disruption.none(),
               "it has " + Sizes.inWords(found.size(member)),
@@ -172,7 +175,7 @@ public final class DefragPlan {
                 .add(
                     plane,
                     new BackupAction.Serve(true),
-                    new Disruption.Restarts("the kubelet", plane),
+                    new Restarts(Restarts.KUBELET, plane),
                     "controllers have ended again and again, and it would start them only in minutes",
                     List.of(last));
       }

@@ -19,6 +19,7 @@ import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Note;
@@ -155,7 +156,7 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
           add(
               section,
               new BackupAction.Serve(true),
-              new Disruption.Restarts("the kubelet and kube-apiserver", host.name()),
+              new Restarts(List.of(Restarts.KUBELET, Restarts.API_SERVER), host.name()),
               "its API server asks only this member",
               last);
     }

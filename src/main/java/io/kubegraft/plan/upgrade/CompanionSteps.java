@@ -6,7 +6,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.step.CompanionAction;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -44,7 +44,7 @@ record CompanionSteps(
                 section.add(
                     host,
                     new UpgradeAction.EndV2(pass.toString(), member.id(), member.name()),
-                    new Disruption.Restarts("etcd", host),
+                    new Restarts(Restarts.ETCD, host),
                     "an etcd 3.6 ends when any member gets a request of that API; " + meanwhile(),
                     last));
       }
@@ -68,8 +68,11 @@ record CompanionSteps(
                 file.version().toString(),
                 source(pass, file),
                 file.isImage()),
-            new Disruption.Restarts(
-                file.isImage() ? "etcd, the API server and the kubelet" : "etcd", host),
+            new Restarts(
+                file.isImage()
+                    ? List.of(Restarts.ETCD, Restarts.API_SERVER, Restarts.KUBELET)
+                    : List.of(Restarts.ETCD),
+                host),
             meanwhile(),
             before);
   }
@@ -100,7 +103,7 @@ record CompanionSteps(
                             change.file().version().toString(),
                             source(pass, change.file()),
                             change.before()),
-                        new Disruption.Restarts("the pods of CoreDNS", "their nodes"),
+                        new Restarts("the pods of CoreDNS", "their nodes"),
                         "old pods answer until new ones are ready"
                             + (change.isDual() ? "; Deployment coredns-secondary follows" : ""),
                         before)))
@@ -128,7 +131,7 @@ record CompanionSteps(
                       .add(
                           host.name(),
                           new CompanionAction.Containerd(pass.toString(), to, source(pass, file)),
-                          new Disruption.Restarts("containerd", host.name()),
+                          new Restarts("containerd", host.name()),
                           why,
                           last));
     }

@@ -6,7 +6,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.etcd.Snapshots;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
-import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
@@ -45,7 +45,7 @@ record ControlPlaneUpgradeSteps(
                       UpgradeAction.kubeadm(version.toString(), kubeadm.toString()),
                       !common && host.equals(changed.getFirst()),
                       !EtcdHosts.isExternal(state)),
-                  new Disruption.Restarts("the API server", host.name()),
+                  new Restarts(Restarts.API_SERVER, host.name()),
                   why(
                       all.size(),
                       host.equals(changed.getLast()) && versions.changesKubeProxy(version)),

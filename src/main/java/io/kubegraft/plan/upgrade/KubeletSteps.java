@@ -6,6 +6,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
@@ -137,10 +138,10 @@ record KubeletSteps(
                         ReleaseFile.KUBEADM.fileName(),
                         ReleaseFile.KUBECTL.fileName()),
                     pauseFlagIn(host, version)),
-                new Disruption.Restarts(
+                new Restarts(
                     minor && hosts.isControlPlane(host)
-                        ? "the kubelet and the control plane"
-                        : "the kubelet",
+                        ? List.of(Restarts.KUBELET, Restarts.CONTROL_PLANE)
+                        : List.of(Restarts.KUBELET),
                     host.name()),
                 "the API servers are at " + version + " by then",
                 last);

@@ -28,7 +28,7 @@ public record Disruptions(
         case Disruption.None() -> {}
         case Disruption.Evicts(List<String> workloads, String host) ->
             evictions.add("pods of " + Many.names(workloads) + " from " + host);
-        case Disruption.Restarts(String what, String host) -> restarts.add(what + " on " + host);
+        case Disruption.Restarts it -> restarts.add(it.what() + " on " + it.host());
         // Who leaves is stopped: that is what the plan is for.
         case Disruption.Stops _ -> {}
         case Disruption.ChangesMembership(String what, var before, var after) -> {

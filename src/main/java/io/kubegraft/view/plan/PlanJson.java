@@ -119,8 +119,8 @@ public final class PlanJson {
   private static ObjectNode disruption(Disruption disruption) {
     return switch (disruption) {
       case Disruption.None() -> Json.object().put("kind", "none");
-      case Disruption.Restarts(String what, String host) ->
-          Json.object().put("kind", "restart").put("what", what).put("host", host);
+      case Disruption.Restarts it ->
+          Json.object().put("kind", "restart").put("what", it.what()).put("host", it.host());
       case Disruption.Stops(String what, String host) ->
           Json.object().put("kind", "stop").put("what", what).put("host", host);
       case Disruption.Evicts(List<String> workloads, String host) -> {

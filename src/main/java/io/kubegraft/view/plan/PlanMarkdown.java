@@ -128,8 +128,8 @@ public final class PlanMarkdown {
     String disrupts =
         switch (step.disrupts()) {
           case Disruption.None() -> "";
-          case Disruption.Restarts(String what, String host) ->
-              "<br>**restarts " + escaped(way.told(what + " on " + host)) + "**";
+          case Disruption.Restarts it ->
+              "<br>**restarts " + escaped(way.told(it.what() + " on " + it.host())) + "**";
           case Disruption.Stops(String what, String host) ->
               "<br>**stops " + escaped(way.told(what + " on " + host)) + "**";
           case Disruption.Evicts(List<String> workloads, String _) ->

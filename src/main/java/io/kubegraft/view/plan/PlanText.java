@@ -236,8 +236,7 @@ public final class PlanText {
   /// @param other to tell what is not disrupted where it is there
   private static String disruption(PlanParts.Way way, PlanParts.Way other) {
     return switch (way.step().disrupts()) {
-      case Disruption.Restarts(String what, String host) ->
-          way.told("restarts " + what + " on " + host);
+      case Disruption.Restarts it -> way.told("restarts " + it.what() + " on " + it.host());
       case Disruption.Stops(String what, String host) -> way.told("stops " + what + " on " + host);
       case Disruption.Evicts(List<String> workloads, String _) ->
           way.told("evicts pods of " + String.join(", ", workloads));

@@ -88,8 +88,8 @@ class RenewalTest {
 
     assertThat(all().disruptions())
         .containsExactly(
-            new Disruption.Restarts("kube-controller-manager and kube-scheduler", TWO),
-            new Disruption.Restarts("kube-controller-manager and kube-scheduler", ONE));
+            new Disruption.Restarts(List.of("kube-controller-manager", "kube-scheduler"), TWO),
+            new Disruption.Restarts(List.of("kube-controller-manager", "kube-scheduler"), ONE));
     assertThat(batch(within(92), "renew/" + WORKER).restarts()).containsExactly("kubelet");
   }
 
