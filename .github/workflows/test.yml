@@ -43,6 +43,8 @@ jobs:
         shard: [1, 2, 3, 4, 5, 6, 7]
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # one story builds an earlier release
       - uses: ./.github/actions/lab
         with:
           options: --all --shard ${{ matrix.shard }}/${{ strategy.job-total }}

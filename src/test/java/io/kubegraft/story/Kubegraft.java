@@ -34,6 +34,8 @@ final class Kubegraft {
   /// Folders of runs that were there when the last one was started.
   private final Set<Path> before = new HashSet<>();
 
+  private String launcher = "./kubegraft";
+
   Kubegraft(Lab lab, Path state) {
     this.lab = lab;
     this.state = state;
@@ -49,12 +51,19 @@ final class Kubegraft {
     other.environment.putAll(environment);
     other.environment.put(variable, value);
     other.own.addAll(own);
+    other.launcher = launcher;
     return other;
   }
 
   /// From now on it keeps downloads there.
   Kubegraft caching(Path folder) {
     own.add("XDG_CACHE_HOME=" + folder);
+    return this;
+  }
+
+  /// From now on it runs the build of another checkout.
+  Kubegraft from(Path checkout) {
+    launcher = checkout.resolve("kubegraft").toString();
     return this;
   }
 
@@ -75,7 +84,7 @@ final class Kubegraft {
     // Whoever runs the tests in the background has SIGINT ignored, and so would their children.
     List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
     command.addAll(own);
-    command.add("./kubegraft");
+    command.add(launcher);
     command.addAll(List.of(words));
     return lab.in(environment, command);
   }
