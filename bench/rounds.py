@@ -93,7 +93,7 @@ class Round:
         """It needs grown clusters, so it is a round of the growth, too."""
         run(LAB, "release", "1.36", self.work)
         # 6f2b0b83 wants another CoreDNS than the lab's release has.
-        words = ["upgrade", "--to", "1.36", "--keep", "coredns", "--programs", self.work, "--yes", *SIX]
+        words = ["upgrade", "--to", "1.36", "--keep", "coredns", "--artifacts", self.work, "--yes", *SIX]
 
         def first(row, *more):
             run(LAB, "images")
@@ -114,7 +114,7 @@ class Round:
         self.time("renew", "certs", "renew", "--yes", *SIX)
         self.time("rotate", "certs", "rotate", "ca", "--yes", *SIX)
         self.time("rotate-finish", "certs", "rotate", "ca", "--finish", "--yes", *SIX)
-        self.time("reboot", "reboot", "--at-once", "2", "--yes", *SIX)
+        self.time("reboot", "reboot", "--max-unavailable", "2", "--yes", *SIX)
         self.time("shrink", "remove", "k8s-node2", "k8s-node3", "--yes", *SIX)
 
     def store(self):

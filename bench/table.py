@@ -26,7 +26,7 @@ ROWS = {
     "renew": ("`certs renew`",),
     "rotate": ("`certs rotate ca`",),
     "rotate-finish": ("its `--finish`",),
-    "reboot": ("`reboot --at-once 2` of six hosts",),
+    "reboot": ("`reboot --max-unavailable 2` of six hosts",),
     "backup-200": ("`backup` of 200 MB", "snapshot-200", "`etcdctl snapshot save`"),
     "backup-2000": ("`backup` of 2 GB", "snapshot-2000", "`etcdctl snapshot save`"),
     "restore": ("`restore` of 200 MB on three members",),

@@ -20,7 +20,7 @@ lab/lab up --kubernetes "$from"
 lab/lab in -- ./kubegraft apply --yes -i examples/4-add-etcd.ini >"$folder/apply" 2>&1 || fail "the cluster did not grow: see $folder/apply"
 
 lab/lab images
-upgrade() { lab/lab in -- ./kubegraft upgrade --to "$to" --programs "$releases" -i examples/4-add-etcd.ini "$@"; }
+upgrade() { lab/lab in -- ./kubegraft upgrade --to "$to" --artifacts "$releases" -i examples/4-add-etcd.ini "$@"; }
 
 # Of 1.30 an API and a flag of the kubelet go away. One plan has to name both, and cgroup version 1 where hosts have it.
 accepted=()

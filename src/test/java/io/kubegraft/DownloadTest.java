@@ -292,7 +292,7 @@ class DownloadTest {
     Process process = builder.start();
     if (!process.waitFor(60, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IllegalStateException("it still runs: " + Files.readString(said));
+      throw new IllegalStateException("it is still running: " + Files.readString(said));
     }
     return "exit " + process.exitValue() + "\n" + Files.readString(said);
   }

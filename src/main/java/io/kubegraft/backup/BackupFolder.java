@@ -41,9 +41,8 @@ public record BackupFolder(Path folder, String series) {
     if (there == null || !Files.isDirectory(there) || !Files.isWritable(there)) {
       throw new BackupException(
           Code.INPUT,
-          "a backup can't be written to %s: %s is no folder that you may write to"
-              .formatted(folder, there),
-          Next.words("mount or make that folder, or name another one with --into"));
+          "can't write a backup to %s: %s is not a writable directory".formatted(folder, there),
+          Next.words("mount or create that directory, or choose another one with --into"));
     }
     // Some network file systems tell no size at all.
     return there.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : there.toFile().getUsableSpace();

@@ -49,7 +49,7 @@ public final class BackupKey {
         if (owner.getEncryptionKeys().isEmpty()) {
           throw new BackupException(
               Code.INPUT,
-              "%s: the key %s can't encrypt: it has expired, is revoked, is too weak or only signs"
+              "%s: key %s can't encrypt: it is expired, revoked, too weak or for signing only"
                   .formatted(file, owner.getKeyIdentifier()),
               Next.here("gpg --show-keys " + Shell.word(file.toString()))
                   .as("must show a valid key with [E]"));
@@ -77,7 +77,7 @@ public final class BackupKey {
                     && !key.getPGPSecretKey().isPrivateKeyEmpty())
             .toList();
     if (keys.isEmpty()) {
-      throw new BackupException(Code.INPUT, file + " has no secret key that decrypts", export);
+      throw new BackupException(Code.INPUT, file + " has no secret key for decryption", export);
     }
     char[] phrase =
         (keys.stream().anyMatch(OpenPGPKey.OpenPGPSecretKey::isLocked) ? passphrase.get() : "")
@@ -103,7 +103,7 @@ public final class BackupKey {
 
   private static List<OpenPGPCertificate> read(Path file, Next export) {
     List<OpenPGPCertificate> all = new ArrayList<>();
-    String why = "has no key of OpenPGP";
+    String why = "contains no OpenPGP key";
     try (InputStream in = Files.newInputStream(file)) {
       // The library stops after the first block of text, and people put several into one file.
       String text = new String(in.readNBytes(LARGEST), StandardCharsets.ISO_8859_1);
@@ -118,7 +118,7 @@ public final class BackupKey {
       all.clear();
       why =
           Files.isReadable(file)
-              ? "is no key of OpenPGP, or is damaged"
+              ? "is not an OpenPGP key, or is corrupt"
               : "does not exist, or can't be read";
     }
     if (all.isEmpty()) {

@@ -65,7 +65,7 @@ public final class BackupReader {
       Optional<String> fault = fault(message.content());
       // First: a changed byte can look like any other fault.
       if (!message.isWhole()) {
-        throw unusable("is damaged: it is cut off, or a byte of it has changed");
+        throw unusable("is corrupt: it was truncated or modified");
       }
       if (fault.isPresent()) {
         throw unusable(fault.get());
@@ -77,7 +77,7 @@ public final class BackupReader {
     }
     if (manifest.isEmpty() || keys.isEmpty() || snapshotBytes == 0) {
       throw unusable(
-          "is no backup of kubegraft: it lacks one of "
+          "is not a kubegraft backup: it lacks one of "
               + String.join(", ", BackupWriter.MANIFEST, BackupWriter.SNAPSHOT, BackupWriter.KEYS));
     }
     return new BackupContents(
@@ -100,7 +100,7 @@ public final class BackupReader {
       }
       // Not the exception's words: they may quote what was encrypted.
       return Optional.of(
-          "is no backup of kubegraft: its archive, its manifest or its list of keys can't be read");
+          "is not a kubegraft backup: its archive, manifest or key list can't be read");
     }
   }
 
@@ -108,7 +108,7 @@ public final class BackupReader {
     String name = entry.getName().replaceFirst("^\\./", "");
     if (!staysInside(name) || entry.isSymbolicLink() || entry.isLink()) {
       return Optional.of(
-          "has a link, or a name that leads out of its folder. Do not unpack it: "
+          "contains a link, or a path outside its directory. Do not extract it: "
               + Reported.line(name));
     }
     long largest =
@@ -162,7 +162,7 @@ public final class BackupReader {
       content.transferTo(sum);
       return sum.isRight()
           ? Optional.empty()
-          : Optional.of("has a snapshot whose checksum is wrong");
+          : Optional.of("contains a snapshot with a wrong checksum");
     }
     receiving = true;
     receiver
@@ -188,6 +188,6 @@ public final class BackupReader {
         Code.BACKUP_FILE,
         file + " " + why,
         Next.here("gpg --decrypt " + Shell.word(file.toString()) + " | tar -t")
-            .as("tries it without kubegraft, and unpacks nothing"));
+            .as("tests it without kubegraft, and extracts nothing"));
   }
 }

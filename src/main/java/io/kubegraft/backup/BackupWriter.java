@@ -68,9 +68,7 @@ public final class BackupWriter implements AutoCloseable {
         String name = HOSTS + host + "/" + entry.getName();
         if (content == null || entry.isSymbolicLink() || !BackupReader.staysInside(name)) {
           throw new IOException(
-              host
-                  + " has sent a name that leads out of its folder: "
-                  + Reported.line(entry.getName()));
+              host + " sent a path outside its directory: " + Reported.line(entry.getName()));
         }
         if (files.put(entry.getName(), content) == null) {
           add(name, entry.getMode() & 0777, content);
@@ -86,7 +84,7 @@ public final class BackupWriter implements AutoCloseable {
     SnapshotSum sum = new SnapshotSum(bytes);
     stream(SNAPSHOT, bytes, source, sum, passed);
     if (!sum.isRight()) {
-      throw new IOException("the snapshot has arrived with a wrong checksum");
+      throw new IOException("the snapshot arrived with a wrong checksum");
     }
   }
 
@@ -165,7 +163,7 @@ public final class BackupWriter implements AutoCloseable {
     } catch (IOException e) {
       // Some network file systems can't; their server has the name already.
       System.getLogger(BackupWriter.class.getName())
-          .log(System.Logger.Level.INFO, "the folder was not synced", e);
+          .log(System.Logger.Level.INFO, "the directory was not synced", e);
     }
   }
 

@@ -93,7 +93,7 @@ final class OpenPgp {
             .filter(it -> !it.isEmpty() && (it.isIntegrityProtected() || it.get(0).isAEAD()))
             .orElseThrow(() ->
                 new IOException(
-                    "is no backup of kubegraft: it is not encrypted with OpenPGP, or its beginning is damaged"));
+                    "is not a kubegraft backup: it is not OpenPGP-encrypted, or its header is corrupt"));
     try {
       Optional<PGPSessionKey> session = sessionKey(list, key);
       if (session.isPresent()) {
@@ -157,10 +157,10 @@ final class OpenPgp {
       }
     }
     if (recipients.size() < list.size() && key.password.isPresent()) {
-      return "can't be opened: the password is wrong, or the file's beginning is damaged";
+      return "can't be opened: the password is wrong, or the file's header is corrupt";
     }
     return recipients.isEmpty()
-        ? "is encrypted with a password: leave out --key"
+        ? "is encrypted with a password: omit --key"
         : "can't be opened: --key must name a file with the secret key "
             + String.join(" or ", recipients);
   }

@@ -37,8 +37,8 @@ final class AnsibleOptions {
   private static Optional<InputException> notNeeded(String option) {
     return no(
         option,
-        ", and needs none: after a failure run the same command again",
-        Next.words("leave it out"));
+        ", and needs none: to resume after a failure, run the same command again",
+        Next.words("omit it"));
   }
 
   private static Optional<InputException> no(String option, String instead, Next next) {

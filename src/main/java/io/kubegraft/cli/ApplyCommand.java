@@ -35,24 +35,24 @@ import picocli.CommandLine.Spec;
 /// `kubegraft apply`: plans, asks, does it, watches it, proves it.
 @Command(
     name = "apply",
-    description = "Show the plan, ask for confirmation, apply it and check the result.",
+    description = "Add the hosts that are new in the inventory, and fix drift.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some hosts are done, others failed or were left out",
-      "6:no host is done",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some hosts succeeded, others failed or were skipped",
+      "6:no host succeeded",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show the plan, ask, and do it",
+      "  # Show the plan, confirm, and apply it",
       "  kubegraft apply -i inventory.ini",
-      "  # Do exactly what a plan says that was saved with plan --out",
+      "  # Apply a plan that was saved with plan --out",
       "  kubegraft apply plan.json",
-      "  # In a pipeline: don't ask, and answer in JSON",
+      "  # In a pipeline: no prompt, JSON output",
       "  kubegraft apply -i inventory.ini --yes -o json"
     })
 final class ApplyCommand implements Callable<Integer>, InventoryCommand {
@@ -60,8 +60,8 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
       arity = "0..1",
       paramLabel = "FILE",
       description =
-          "A plan saved with --out: does exactly what it says, without asking, or refuses if the"
-              + " cluster or the inventory has changed.")
+          "A plan saved with --out. It is applied without a prompt, or refused if the cluster"
+              + " or the inventory has changed.")
   private @Nullable Path file;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();

@@ -58,6 +58,6 @@ final class CommandParsing {
     if (CommandLineText.last(parsed).commandSpec().userObject() instanceof PlanningCommand plans) {
       return plans;
     }
-    throw new CommandLine.ParameterException(program, "no command that plans");
+    throw new CommandLine.ParameterException(program, "not a command that creates a plan");
   }
 }

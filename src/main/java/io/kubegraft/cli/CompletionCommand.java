@@ -14,17 +14,17 @@ import picocli.CommandLine.Spec;
 /// `kubegraft completion SHELL`, as kubectl has it.
 @Command(
     name = "completion",
-    description = "Print the script by which a shell completes kubegraft's command line.",
+    description = "Print a shell completion script.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:it was printed", "3:there is no script for such a shell"},
+    exitCodeList = {"0:the script was printed", "3:the shell is not supported"},
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # In this bash, until it ends",
+      "  # For the current bash session",
       "  source <(kubegraft completion bash)",
-      "  # For every zsh from now on",
+      "  # For all new zsh sessions",
       "  kubegraft completion zsh > /usr/local/share/zsh/site-functions/_kubegraft",
-      "  # For every fish from now on",
+      "  # For all new fish sessions",
       "  kubegraft completion fish > ~/.config/fish/completions/kubegraft.fish"
     })
 final class CompletionCommand implements Callable<Integer> {

@@ -23,21 +23,21 @@ import picocli.CommandLine.Option;
 /// `kubegraft diagram`: the cluster as a picture. Changes nothing.
 @Command(
     name = "diagram",
-    description = "Draw the cluster: text for the terminal, SVG, PNG, HTML or Mermaid.",
+    description = "Draw the cluster as text, SVG, PNG, HTML or Mermaid.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the picture was made, whatever it shows",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "4:the cluster can't be read (the picture shows which hosts don't answer), the plan is"
-          + " refused, or the picture can't be written",
-      "5:with --plan: some hosts are left out of the plan"
+      "0:the diagram was written, whatever the cluster's state",
+      "3:invalid inventory or command line; no host was contacted",
+      "4:the cluster can't be read (the diagram shows which hosts don't respond), the plan"
+          + " is refused, or the diagram can't be written",
+      "5:with --plan: the plan skips some hosts"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Draw the cluster in the terminal",
       "  kubegraft diagram -i inventory.ini",
-      "  # Before and after the plan, side by side, as a picture",
+      "  # Before and after the plan, side by side, as an image",
       "  kubegraft diagram -i inventory.ini --plan -o svg --file cluster.svg"
     })
 final class DiagramCommand implements Callable<Integer>, InventoryCommand {
@@ -46,7 +46,7 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
 
   @Option(
       names = "--plan",
-      description = "Show the cluster before and after the plan, with what it adds in grey dashes.")
+      description = "Show the cluster before and after the plan; additions are dashed and grey.")
   private boolean planned;
 
   @Override
@@ -97,7 +97,7 @@ final class DiagramCommand implements Callable<Integer>, InventoryCommand {
                     Next.kubegraft("status")))
             .get();
     if (plan.nothingToDo()) {
-      System.err.println("Note: there is nothing to do: the cluster is as the inventory says");
+      System.err.println("Note: there is nothing to do: the cluster matches the inventory");
       output.write(operator(), now);
       return ExitCode.OK;
     }

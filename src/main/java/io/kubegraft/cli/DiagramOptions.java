@@ -41,13 +41,13 @@ final class DiagramOptions {
       paramLabel = "FORMAT",
       converter = FormatConverter.class,
       description =
-          "text, svg, png, html or mermaid (default: what the name of --file ends with, or text).")
+          "text, svg, png, html or mermaid (default: by the extension of --file, or text).")
   private @Nullable Format format;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Write the picture to this file (default, and with -: standard output).")
+      description = "Write the diagram to this file (default, or -: standard output).")
   private @Nullable Path file;
 
   /// What a picture can be.
@@ -77,8 +77,8 @@ final class DiagramOptions {
       Png.obstacle()
           .ifPresent(why -> {
             throw new InputException(
-                "a PNG can't be made here: " + why,
-                Next.kubegraft(command + " -o svg").as("browsers and wikis show it"));
+                "a PNG can't be rendered here: " + why,
+                Next.kubegraft(command + " -o svg").as("browsers and wikis can display it"));
           });
       if (target().isEmpty() && Terminal.isTerminal(Terminal.Stream.OUT)) {
         throw new InputException(
@@ -104,18 +104,18 @@ final class DiagramOptions {
       return;
     }
     throw new InputException(
-        "--file %s: there is no format %s; the name must end with .txt, .svg, .png, .html or .mmd"
+        "--file %s: unknown format %s; the extension must be .txt, .svg, .png, .html or .mmd"
             .formatted(path, named.group(2)),
         Next.kubegraft(command + " --file " + Shell.word(named.group(1) + ".svg")));
   }
 
   private static Optional<String> obstacle(Path path) {
     if (Files.isDirectory(path)) {
-      return Optional.of("it is a folder");
+      return Optional.of("it is a directory");
     }
     Path folder = path.toAbsolutePath().getParent();
     if (folder == null || !Files.isDirectory(folder)) {
-      return Optional.of("there is no folder " + folder);
+      return Optional.of("there is no directory " + folder);
     }
     return Files.isWritable(Files.exists(path) ? path : folder)
         ? Optional.empty()
@@ -136,7 +136,7 @@ final class DiagramOptions {
     } catch (IOException e) {
       throw new RefusedException(
           Code.OUTPUT,
-          "the picture can't be written to " + target.get() + ": " + PlainWords.of(e),
+          "the diagram can't be written to " + target.get() + ": " + PlainWords.of(e),
           Next.none());
     }
   }

@@ -28,27 +28,27 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "endpoint",
     description = {
-      "Set the cluster's control plane endpoint, such as a name in DNS, in certificates,"
-          + " kubeadm's configuration, kubelets and kube-proxy. Control planes can only be added to a"
-          + " cluster that has one; a plain kubeadm init sets none.",
-      "Shows the plan and asks for confirmation first. No API server is restarted."
+      "Set or change the control plane endpoint.",
+      "Updates certificates, kubeadm's configuration, kubelets and kube-proxy without"
+          + " restarting an API server. Adding control planes requires an endpoint, and a plain"
+          + " kubeadm init sets none."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some hosts are done, others failed or were left out",
-      "6:no host is done",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some hosts succeeded, others failed or were skipped",
+      "6:no host succeeded",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show what would be done",
       "  kubegraft endpoint api.example.org:6443 -i inventory.ini --plan",
-      "  # Do it, also after an interrupted run",
+      "  # Apply it, or resume an interrupted run",
       "  kubegraft endpoint api.example.org:6443 -i inventory.ini",
       "  # Without a load balancer, a virtual address or DNS",
       "  kubegraft endpoint k8s-api.local:6443 --local-proxy -i inventory.ini"
@@ -63,15 +63,14 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
   @Parameters(
       paramLabel = "HOST:PORT",
       description =
-          "Name or virtual address that leads to the API servers from every host of the cluster"
-              + " (port: 6443 if it is left out).")
+          "DNS name or virtual IP at which every host reaches the API servers (default port: 6443).")
   private String address = "";
 
   @Option(
       names = "--local-proxy",
       description =
-          "There is no such address in the network: every worker gets an nginx of its own that leads"
-              + " to all API servers, and HOST means each host itself, by its /etc/hosts.")
+          "Use no load balancer: every worker gets a local nginx that proxies to all API"
+              + " servers, and HOST resolves to each host itself through /etc/hosts.")
   private boolean local;
 
   @Mixin private DowntimeOption downtime = new DowntimeOption();
@@ -106,7 +105,7 @@ final class EndpointCommand implements Callable<Integer>, PlanningCommand {
           "`"
               + address
               + "` is not an address of the form HOST:PORT"
-              + (address.contains("://") ? ": leave out what is before the host" : ""),
+              + (address.contains("://") ? ": omit the part before the host" : ""),
           Next.kubegraft("endpoint api.example.org:6443" + options()));
     }
     if (!PORT.matcher(port).matches() || Integer.parseInt(port) > LAST_PORT) {

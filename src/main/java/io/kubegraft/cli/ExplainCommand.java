@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /// `kubegraft explain CODE`: more about a problem than there was room for.
 @Command(
     name = "explain",
-    description = "Explain a problem code; without CODE, list all codes.",
+    description = "Explain a problem code, or list all codes.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:the code was explained", "3:there is no such code"},

@@ -32,22 +32,21 @@ import picocli.CommandLine.Parameters;
 /// nothing.
 @Command(
     name = "inventory",
-    description =
-        "Write an inventory of a live cluster, to standard output: for clusters that have none yet.",
+    description = "Generate an inventory from a live cluster.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the inventory was written",
-      "3:the command line is wrong; no host was contacted",
+      "3:invalid command line; no host was contacted",
       "4:the cluster can't be read"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Log in to one of the control planes, and write down what the cluster consists of",
+      "  # Read the cluster over SSH, through one of its control planes",
       "  kubegraft inventory 192.0.2.11 -u ubuntu -b > new.ini",
-      "  # Without a login: what your kubeconfig shows ($KUBECONFIG, else ~/.kube/config)",
+      "  # Without SSH, from your kubeconfig ($KUBECONFIG, else ~/.kube/config)",
       "  kubegraft inventory > new.ini",
-      "  # With the login that an inventory has for this host",
+      "  # With the SSH settings that an inventory has for this host",
       "  kubegraft inventory -i hosts.ini k8s-node1 > new.ini"
     })
 final class FirstInventoryCommand implements Callable<Integer>, InventoryCommand {
@@ -58,8 +57,8 @@ final class FirstInventoryCommand implements Callable<Integer>, InventoryCommand
       names = "--kubeconfig",
       paramLabel = "FILE",
       description =
-          "Read the cluster with this kubeconfig, and log in to no host (default without HOST:"
-              + " $KUBECONFIG, else ~/.kube/config). Hosts that your ~/.ssh/config has by name are"
+          "Read the cluster with this kubeconfig instead of over SSH (default without HOST:"
+              + " $KUBECONFIG, else ~/.kube/config). Hosts that ~/.ssh/config lists by name are"
               + " written without an address.")
   private Optional<Path> kubeconfig = Optional.empty();
 
@@ -109,7 +108,9 @@ final class FirstInventoryCommand implements Callable<Integer>, InventoryCommand
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new InputException(
           (Files.exists(file)
-                  ? "the kubeconfig " + file + " can't be read (it is a folder, or not yours)"
+                  ? "the kubeconfig "
+                      + file
+                      + " can't be read (it is a directory, or permission is denied)"
                   : "there is no kubeconfig " + file)
               + ", and no host was named",
           Next.here("kubegraft inventory HOST").as("logs in to a control plane"));

@@ -25,7 +25,7 @@ final class LostOutput {
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     try {
       out.write('\n');
-      return Optional.of("an error that has passed");
+      return Optional.of("a transient error");
     } catch (IOException e) {
       return hasAReader() ? Optional.empty() : Optional.of(PlainWords.of(e));
     }

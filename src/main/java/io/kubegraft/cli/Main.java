@@ -1,25 +1,12 @@
 package io.kubegraft.cli;
 
-import io.kubegraft.cli.backup.BackupCommand;
-import io.kubegraft.cli.backup.DefragCommand;
-import io.kubegraft.cli.backup.RecoverCommand;
-import io.kubegraft.cli.backup.RestoreCommand;
-import io.kubegraft.cli.certificates.CertsCommand;
-import io.kubegraft.cli.host.CheckCommand;
-import io.kubegraft.cli.host.RebootCommand;
-import io.kubegraft.cli.host.TrustCommand;
-import io.kubegraft.cli.host.VerifyCommand;
 import io.kubegraft.cli.option.CommandLineText;
-import io.kubegraft.cli.remove.RemoveCommand;
-import io.kubegraft.cli.remove.ReplaceCommand;
-import io.kubegraft.cli.runs.RunsCommand;
-import io.kubegraft.cli.upgrade.FetchCommand;
-import io.kubegraft.cli.upgrade.UpgradeCommand;
 import io.kubegraft.session.Logs;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// The program's door.
 @Command(
@@ -27,65 +14,40 @@ import picocli.CommandLine.Command;
     description = {
       "Adds, removes, replaces and upgrades the nodes of live Kubernetes clusters, over SSH, from"
           + " your Ansible inventory.",
-      "Without a cluster: ./kubegraft demo, in a checkout of the sources, creates one and grows it."
+      "To try it without a cluster, run ./kubegraft demo in a source checkout."
     },
     mixinStandardHelpOptions = true,
     versionProvider = VersionProvider.class,
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything was done, or there was nothing to do",
+      "0:success, or there was nothing to do",
       "1:a bug in kubegraft, or standard output can't be written (a full disk)",
-      "2:--detailed-exitcode with plan or --plan: there is"
-          + " something to do; check: --fix can fix everything that is wrong; certs --expiring: some must be renewed",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "4:refused: the plan is refused, the cluster can't be read, another run is"
-          + " active, or the state folder can't be written; nothing was changed. status:"
-          + " something is not healthy or not finished",
-      "5:partly done: some hosts are done, others failed or were left out. plan:"
-          + " some hosts are left out",
-      "6:failed: no host is done",
-      "7:stopped by --until or --pause; nothing has failed",
-      "130:Ctrl-C: the current steps were finished and no others were started; a"
-          + " second Ctrl-C stops the current steps, too",
-      "129, 143:the same, when the terminal was closed, or for SIGTERM"
+      "2:plan or --plan with --detailed-exitcode: there are changes; check: --fix can fix"
+          + " every problem; certs --expiring: some need renewal",
+      "3:invalid inventory or command line; no host was contacted",
+      "4:refused, and nothing was changed: the plan is refused, the cluster can't be read,"
+          + " another run is active, or the state directory is not writable. status: something is"
+          + " unhealthy or unfinished",
+      "5:partial success: some hosts failed or were skipped. plan: some hosts are skipped",
+      "6:failed: no host succeeded",
+      "7:stopped by --until or --pause; nothing failed",
+      "130:Ctrl-C: running steps finished and no new ones started; a second Ctrl-C also"
+          + " aborts the running steps",
+      "129, 143:the same, for a closed terminal or SIGTERM"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show what would change, in order, and why",
       "  kubegraft plan -i inventory.ini",
-      "  # Change the cluster, and check the result",
+      "  # Apply the changes, and verify the result",
       "  kubegraft apply -i inventory.ini",
-      "  # Show the cluster as it is",
+      "  # Show the cluster's health",
       "  kubegraft status -i inventory.ini"
     })
 public final class Main implements Runnable {
-  private static final List<Class<?>> COMMANDS =
-      List.of(
-          PlanCommand.class,
-          ApplyCommand.class,
-          RemoveCommand.class,
-          ReplaceCommand.class,
-          RecoverCommand.class,
-          EndpointCommand.class,
-          UpgradeCommand.class,
-          CertsCommand.class,
-          BackupCommand.class,
-          RestoreCommand.class,
-          DefragCommand.class,
-          RebootCommand.class,
-          StatusCommand.class,
-          VerifyCommand.class,
-          DiagramCommand.class,
-          CheckCommand.class,
-          FirstInventoryCommand.class,
-          TrustCommand.class,
-          FetchCommand.class,
-          RunsCommand.class,
-          ServeCommand.class,
-          ExplainCommand.class,
-          CompletionCommand.class,
-          ManPagesCommand.class);
+  private static final List<Class<?>> COMMANDS = CommandGroup.allCommands();
 
   /// They describe all commands.
   private static final List<Class<?>> OF_ALL =
@@ -119,6 +81,10 @@ public final class Main implements Runnable {
   private static CommandLine commandLine(List<Class<?>> commands) {
     CommandLine commandLine = new CommandLine(new Main());
     commands.forEach(commandLine::addSubcommand);
+    RenamedOptions.install(commandLine);
+    commandLine
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
     // `-e @vars.yml` is Ansible's, and no file of arguments.
     commandLine.setExpandAtFiles(false);
     commandLine.setExecutionExceptionHandler(new Problems());
@@ -133,6 +99,6 @@ public final class Main implements Runnable {
 
   @Override
   public void run() {
-    CommandLine.usage(this, System.out);
+    commandLine().usage(System.out);
   }
 }

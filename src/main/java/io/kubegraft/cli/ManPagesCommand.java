@@ -15,18 +15,18 @@ import picocli.CommandLine.Spec;
 /// `kubegraft man-pages FOLDER`: for whoever makes a package.
 @Command(
     name = "man-pages",
-    description = "Write the man pages of all commands into a folder.",
+    description = "Write the man pages of all commands to a directory.",
     hidden = true,
     mixinStandardHelpOptions = true)
 final class ManPagesCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "FOLDER", description = "Where they go. Made if it isn't there.")
+  @Parameters(paramLabel = "DIR", description = "Output directory; created if missing.")
   private Path folder = Path.of("");
 
   @Option(
       names = "--date",
       paramLabel = "DATE",
       required = true,
-      description = "The date that they bear, such as 2026-12-01.")
+      description = "The date in the pages, such as 2026-12-01.")
   private String date = "";
 
   @Spec private CommandSpec spec = CommandSpec.create();

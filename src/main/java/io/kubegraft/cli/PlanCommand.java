@@ -30,15 +30,15 @@ import picocli.CommandLine.Spec;
 /// `kubegraft plan`: what would change, in order, and why. Changes nothing.
 @Command(
     name = "plan",
-    description = "Show what would change, in order, and why. Changes nothing.",
+    description = "Show what apply would change, in order, and why.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:nothing to do, or (without --detailed-exitcode) a plan was made",
-      "2:with --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:no changes, or (without --detailed-exitcode) a plan was created",
+      "2:with --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:the plan is refused, or the cluster can't be read",
-      "5:some hosts are left out of the plan"
+      "5:the plan skips some hosts"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
       "  kubegraft plan -i inventory.ini",
       "  # One host only, with every file that it would get",
       "  kubegraft plan -i inventory.ini --limit k8s-node6 --files",
-      "  # Save the plan; kubegraft apply plan.json then does exactly that",
+      "  # Save the plan for kubegraft apply plan.json",
       "  kubegraft plan -i inventory.ini --out plan.json"
     })
 final class PlanCommand implements Callable<Integer>, PlanningCommand {
@@ -58,20 +58,18 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "text|json|markdown",
       defaultValue = "text",
       converter = FormatConverter.class,
-      description =
-          "text for people, json for programs (docs/json.md), markdown for a pull request.")
+      description = "Output format: text, json (docs/json.md), or markdown for a pull request.")
   private Views.PlanFormat format = Views.PlanFormat.TEXT;
 
   @Option(
       names = {"--detailed-exitcode", "-detailed-exitcode"},
-      description = "Exit with 2 if there is something to do, as Terraform does.")
+      description = "Exit with 2 if there are changes, as Terraform does.")
   private boolean detailedExitCode;
 
   @Option(
       names = "--files",
       description =
-          "List every file that a host would get, where it comes from and what is changed in it"
-              + " (text and json).")
+          "List every file that a host would get, its source and its edits (text and json).")
   private boolean files;
 
   @Mixin private SaveOptions saving = new SaveOptions();

@@ -74,7 +74,9 @@ final class Problems implements IExecutionExceptionHandler, IParameterExceptionH
           new Told(
               ExitCode.REFUSED,
               new Problem(
-                  Code.STATE_FOLDER, message, Next.words("check who may read that folder")));
+                  Code.STATE_FOLDER,
+                  message,
+                  Next.words("check the permissions of that directory")));
       case RunFolder.UnusableException _ ->
           new Told(
               ExitCode.REFUSED,
@@ -125,7 +127,7 @@ final class Problems implements IExecutionExceptionHandler, IParameterExceptionH
                     : exitCode,
                 new Problem(
                     Code.OUTPUT,
-                    "standard output could not be written, the output is not complete: " + why,
+                    "standard output could not be written, so the output is incomplete: " + why,
                     Next.here("df -h").as("free space there, then run the command again")),
                 Operator.unknown()))
         .orElse(exitCode);

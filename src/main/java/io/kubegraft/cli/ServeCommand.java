@@ -20,21 +20,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "serve",
     description = {
-      "Show the cluster and all runs in a browser, live, until you press Ctrl-C.",
-      "Read-only, only on 127.0.0.1, and only for the browser that opens the printed address first."
+      "Show the cluster and all runs live in a browser.",
+      "Read-only, on 127.0.0.1 only, and only for the first browser that opens the printed"
+          + " URL. Stop it with Ctrl-C."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "3:the inventory or the command line is wrong, or the port is in use",
-      "4:the state folder can't be read",
+      "3:invalid inventory or command line, or the port is in use",
+      "4:the state directory can't be read",
       "130:stopped with Ctrl-C"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # All runs of this machine, also those that are active",
+      "  # All runs from this machine, including active ones",
       "  kubegraft serve",
-      "  # The cluster, too; a port that you have forwarded",
+      "  # Also show the cluster, on a port that you have forwarded",
       "  kubegraft serve -i inventory.ini --port 8080"
     })
 final class ServeCommand implements Callable<Integer>, InventoryCommand {

@@ -32,20 +32,20 @@ import picocli.CommandLine.Option;
 /// `kubegraft status`: the live cluster, and where the inventory differs from it.
 @Command(
     name = "status",
-    description = "Show the state of control planes, etcd and nodes, and drift.",
+    description = "Show the health of control planes, etcd and nodes, and drift.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every API server, etcd and every node are healthy, and nothing is"
-          + " unfinished (drift does not change the exit code)",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "4:the cluster can't be read, or something is not healthy or not finished"
+      "0:all API servers, etcd and all nodes are healthy, and nothing is unfinished (drift"
+          + " does not affect the exit code)",
+      "3:invalid inventory or command line; no host was contacted",
+      "4:the cluster can't be read, or something is unhealthy or unfinished"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # API servers, etcd, nodes, and drift",
       "  kubegraft status -i inventory.ini",
-      "  # Check the files on every host, too",
+      "  # Also check the files on every host",
       "  kubegraft status -i inventory.ini --deep"
     })
 final class StatusCommand implements Callable<Integer>, InventoryCommand {
@@ -56,9 +56,8 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
   @Option(
       names = "--deep",
       description =
-          "Log in to every host of the inventory too, and check its files: local"
-              + " proxy, kubelet.conf, etcd.env, certificates. Compare each node with its"
-              + " siblings, and the data of etcd's members.")
+          "Also log in to every host and check its files: local proxy, kubelet.conf, etcd.env,"
+              + " certificates. Compare nodes of the same role, and the data of the etcd members.")
   private boolean deep;
 
   @Override

@@ -98,7 +98,7 @@ final class PlannedMachines {
                   case ETCD -> Part.Kind.ETCD_VOTER;
                   case WORKER -> Part.Kind.WORKER;
                 }));
-    return absent(host, State.FAILED, "left out: " + why.lines().findFirst().orElse(""), kinds);
+    return absent(host, State.FAILED, "skipped: " + why.lines().findFirst().orElse(""), kinds);
   }
 
   /// How many vote in the end; empty where the plan changes nothing of it.

@@ -14,7 +14,7 @@ public enum State {
   /// It reports a problem, or a step on it failed.
   FAILED("not healthy"),
   /// It doesn't answer.
-  OFF("no answer"),
+  OFF("no response"),
   /// Nothing was asked of it.
   UNKNOWN("not checked");
 

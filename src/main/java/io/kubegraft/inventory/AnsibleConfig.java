@@ -155,7 +155,7 @@ public final class AnsibleConfig {
     if (open
         && Files.exists(here)
         && (named == null || !found.equals(Optional.of(candidates.getFirst())))) {
-      notes.add(here + " is ignored, as by Ansible: every user can write to its folder");
+      notes.add(here + " is ignored, as Ansible does: its directory is world-writable");
     }
     return found.filter(Files::isRegularFile);
   }
@@ -202,7 +202,7 @@ public final class AnsibleConfig {
         throw InventoryException.at(
             new Origin(file, number),
             line,
-            "Is not a setting of ansible.cfg",
+            "Is not an ansible.cfg setting",
             "Write key = value below a [section].");
       }
     }
@@ -284,8 +284,8 @@ public final class AnsibleConfig {
     return wrong(
         Setting.VARIABLE_PLUGINS,
         "names " + String.join(", ", variablePlugins()) + ", whose variables only Ansible can read",
-        "Install ansible-core on PATH, with what the plugin needs. Or, if it says nothing of logins"
-            + " and addresses, leave it out: export ANSIBLE_VARS_ENABLED=host_group_vars");
+        "Install ansible-core on PATH, with the plugin's dependencies. Or, if it sets no"
+            + " logins or addresses, disable it: export ANSIBLE_VARS_ENABLED=host_group_vars");
   }
 
   /// Endings that are passed over in a directory in place of Ansible's own, if they are set.

@@ -58,9 +58,9 @@ final class Bastion {
                 + names().getFirst()
                 + ", the jump host of group "
                 + NAME
-                + "; Ansible does so only if that host is called "
+                + "; Ansible does so only if that host is named "
                 + NAME
-                + ". To go there directly, take it out of that group");
+                + ". To connect directly, remove it from that group");
   }
 
   private boolean hasArgs(String host) {

@@ -82,7 +82,7 @@ final class ClusterSpecReader {
       throw InventoryException.in(
           inventory.sources().getFirst(),
           "It has no hosts.",
-          "To write an inventory from a live cluster:\nkubegraft inventory HOST > new.ini");
+          "To generate an inventory from a live cluster:\nkubegraft inventory HOST > new.ini");
     }
     if (hosts.stream().noneMatch(host -> host.is(Role.CONTROL_PLANE))) {
       throw InventoryException.in(
@@ -201,8 +201,8 @@ final class ClusterSpecReader {
     throw InventoryException.at(
         place,
         name
-            + " can't be a Kubernetes node's name: it may have lower-case letters, digits, - and .,"
-            + " with a letter or digit at both ends of each part",
+            + " is not a valid node name: use lower-case letters, digits, - and ., and start and"
+            + " end each part with a letter or digit",
         "Rename the host, or give it a node name: kube_override_hostname="
             + (KubernetesNames.isSubdomain(lower) ? lower : "NAME"));
   }
@@ -295,7 +295,7 @@ final class ClusterSpecReader {
       throw inventory.wrong(
           host.name(),
           variable,
-          "is the number " + PyText.str(number) + ", but a version must be a text",
+          "is the number " + PyText.str(number) + ", but a version must be a string",
           "Put quotes around it: kube_version: \"1.33.0\".");
     }
     return text(host.name(), variable)

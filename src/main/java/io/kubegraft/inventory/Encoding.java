@@ -126,7 +126,7 @@ record Encoding(String name, boolean marked, String text, int broken) {
         file
             + ": has comments that are not UTF-8"
             + page.map(p -> ", but probably " + p.iconv()).orElse("")
-            + (yaml ? "; Ansible itself can't read it. " : "; Ansible passes over them, too. ")
+            + (yaml ? "; Ansible itself can't read it. " : "; Ansible ignores them, too. ")
             + page.map(p -> "Convert it: " + conversion(p.iconv(), file))
                 .orElse("Type them again."));
   }

@@ -9,7 +9,7 @@ final class ExtraFilesVariable {
   static final String NAME = "kubegraft_extra_files";
 
   private static final String FORM =
-      "Write a list of full paths: " + NAME + ": [/etc/multipath.conf, /etc/chrony/conf.d]";
+      "Use a list of absolute paths: " + NAME + ": [/etc/multipath.conf, /etc/chrony/conf.d]";
   private static final Set<String> SYSTEM_FOLDERS =
       Set.of(
           "/",
@@ -61,19 +61,19 @@ final class ExtraFilesVariable {
 
   private static Optional<String> trouble(Object entry) {
     if (!(entry instanceof String path) || !path.startsWith("/")) {
-      return Optional.of("is not a full path");
+      return Optional.of("is not an absolute path");
     }
     if (path.matches("(?s).*[\\p{Cc}|\\\\].*")) {
       return Optional.of("has a backslash, a | or a control character");
     }
     if (path.matches(".*[*?].*")) {
-      return Optional.of("is a pattern; name the folder or each file");
+      return Optional.of("is a pattern; name the directory or each file");
     }
     if ((path + "/").contains("/../")) {
-      return Optional.of("has .. in it");
+      return Optional.of("contains ..");
     }
     return SYSTEM_FOLDERS.contains(plain(path))
-        ? Optional.of("is a whole folder of the system; name the files or folders in it")
+        ? Optional.of("is a whole system directory; name the files or directories in it")
         : Optional.empty();
   }
 

@@ -20,7 +20,7 @@ record HostNames(List<String> names, Optional<Integer> port) {
     if (sign.find()) {
       throw new IllegalArgumentException(
           (sign.group().isBlank() ? "a blank" : sign.group())
-              + " can't be in it; what follows the name is set apart by a blank outside of quotes");
+              + " is not allowed in it; separate the name from what follows with a space outside quotes");
     }
     Optional<Address> address = Address.parse(entry);
     String host = address.map(Address::host).orElse(entry);

@@ -26,7 +26,7 @@ final class HostRange {
     int open = name.indexOf('[');
     if (open < 0) {
       if (into.size() == MOST) {
-        throw new IllegalArgumentException("host range stands for more than " + MOST + " hosts");
+        throw new IllegalArgumentException("host range expands to more than " + MOST + " hosts");
       }
       into.add(name);
       return;
@@ -88,7 +88,7 @@ final class HostRange {
       throw new IllegalArgumentException("host range must have begin <= end");
     }
     if (((long) to - from) / step >= MOST) {
-      throw new IllegalArgumentException("host range stands for more than " + MOST + " hosts");
+      throw new IllegalArgumentException("host range expands to more than " + MOST + " hosts");
     }
     List<String> numbers = new ArrayList<>();
     for (long i = from; i <= to; i += step) {

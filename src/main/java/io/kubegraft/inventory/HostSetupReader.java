@@ -82,7 +82,7 @@ final class HostSetupReader {
             host,
             PACKAGES,
             "has `" + PyText.str(name) + "`, which is not the name of a package",
-            form + "; one name for each entry, without version, path or pattern.");
+            form + "; one name per entry, without version, path or pattern.");
       }
     }
     return names.stream().map(PyText::str).distinct().sorted().toList();

@@ -82,10 +82,9 @@ final class IniReader {
     } catch (InventoryException e) {
       throw e.line() == reader.here.line() && CELLS.matcher(reader.line).matches()
           ? reader.wrong(
-              "A spreadsheet has saved this file: it has put commas or semicolons between the"
-                  + " cells, or quotes around a line. Ansible reads it wrongly, too",
-              "In a text editor, put blanks between the cells of each line, and take away the quotes"
-                  + " that were added.")
+              "This file was saved by a spreadsheet, with commas or semicolons between cells, or"
+                  + " quotes around a line. Ansible misreads it, too",
+              "In a text editor, separate the cells of each line with spaces, and remove the added quotes.")
           : e;
     }
   }
@@ -180,7 +179,7 @@ final class IniReader {
       if (child.equals(group)) {
         throw wrong(
             "Group " + group + " can't contain itself",
-            "Take " + child + " out of [" + group + ":children].");
+            "Remove " + child + " from [" + group + ":children].");
       }
       into.addChild(group, child, here);
     } else {
@@ -247,8 +246,8 @@ final class IniReader {
             "Expected key=value host variable assignment" + got(word),
             IniQuotes.mend(line)
                 .orElse(
-                    "After the host's name come name=value words; a value with spaces needs quotes, and"
-                        + " a comment starts with #."));
+                    "The host's name is followed by name=value pairs; a value with spaces needs quotes,"
+                        + " and a comment starts with #."));
       }
       String name = word.substring(0, equals);
       requireName(name);
@@ -277,7 +276,7 @@ final class IniReader {
         .filter(before -> !before.value().equals(value.value()))
         .ifPresent(before ->
             warnings.accept(
-                "%s: %s of %s is another than in line %d. This one counts, as with Ansible"
+                "%s: %s of %s differs from line %d. This one takes precedence, as in Ansible"
                     .formatted(here, variable, host, before.origin().line())));
   }
 

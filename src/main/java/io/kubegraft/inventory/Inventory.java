@@ -185,7 +185,7 @@ public final class Inventory {
     return value(host, name)
         .map(value -> {
           if (value instanceof List<?> || value instanceof Map<?, ?>) {
-            throw wrongKind(host, name, "a text", value);
+            throw wrongKind(host, name, "a string", value);
           }
           return PyText.str(value);
         });

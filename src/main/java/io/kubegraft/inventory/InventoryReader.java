@@ -101,7 +101,7 @@ public final class InventoryReader {
       if (place != null) {
         throw InventoryException.at(
             place,
-            name + " is a group, and stands here among the hosts of " + other.name(),
+            name + " is a group, but is listed here among the hosts of " + other.name(),
             SourceReader.isYaml(place.file())
                 ? "List it under children: of " + other.name() + ", not under hosts:."
                 : "List it under [" + other.name() + ":children].");

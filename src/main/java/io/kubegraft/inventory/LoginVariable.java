@@ -79,8 +79,8 @@ public enum LoginVariable {
             throw wrong(
                 inventory,
                 host,
-                "is " + value + ", which is no address",
-                "Write the address or name alone, without signs or http:// around it.");
+                "is " + value + ", which is not an address",
+                "Give only the address or name, without punctuation or http://.");
           }
           return value;
         });

@@ -170,7 +170,7 @@ public final class OwnAnsible {
 
   private static Tree json(String answer, InventoryException why) {
     return JsonReader.read(Path.of(INVENTORY), answer)
-        .orElseThrow(() -> why.after("Ansible's answer is not JSON"));
+        .orElseThrow(() -> why.after("Ansible's output is not JSON"));
   }
 
   private String run(String program, List<String> words, InventoryException why) {

@@ -29,7 +29,7 @@ record PlainValue(Inventory inventory, String host, String name) {
       throw inventory.wrong(
           host,
           name,
-          "has a comment behind it, and it would be a part of the value",
+          "is followed by a comment, which would become part of the value",
           "Put the comment on a line of its own, above " + name + ".");
     }
     Typography.in(text)

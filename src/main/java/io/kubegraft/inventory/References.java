@@ -227,7 +227,8 @@ final class References {
       throw unset(at, at.host(), fact);
     }
     if (value instanceof List<?> || value instanceof Map<?, ?>) {
-      throw wrong(at, shown(at, "puts a list or a dictionary into a text", text), mend(at));
+      throw wrong(
+          at, shown(at, "interpolates a list or a dictionary into a string", text), mend(at));
     }
     return value == Null.NULL ? "" : PyText.str(value);
   }

@@ -135,7 +135,7 @@ final class SourceReader {
     if (byDefault && name.endsWith(".ini") && !name.startsWith(".") && Files.isRegularFile(entry)) {
       notes.accept(
           entry
-              + " is not read: in a folder ansible-core passes over .ini before 2.19. To read it: -i "
+              + " is not read: before 2.19, ansible-core skips .ini files in a directory. To read it: -i "
               + entry);
     }
   }

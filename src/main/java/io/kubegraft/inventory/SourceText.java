@@ -42,7 +42,7 @@ final class SourceText {
     if (encoding.broken() > 0) {
       throw InventoryException.at(
           new Origin(file, encoding.broken()),
-          "From here on the file has another encoding than before",
+          "The file's encoding changes here",
           "Delete these lines, type them again in an editor, and save the file as UTF-8;"
               + " PowerShell's >> adds UTF-16.");
     }
@@ -56,7 +56,7 @@ final class SourceText {
     return InventoryException.in(
         file,
         "No such file or directory",
-        "Check the path; relative ones start from " + Path.of("").toAbsolutePath() + ".");
+        "Check the path; relative paths start from " + Path.of("").toAbsolutePath() + ".");
   }
 
   private static InventoryException binary(Path file, byte[] bytes) {

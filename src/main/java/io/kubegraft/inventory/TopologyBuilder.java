@@ -85,7 +85,7 @@ final class TopologyBuilder {
           origin,
           "Group %s can't contain %s: that makes a loop: %s > %s"
               .formatted(parent, child, String.join(" > ", way), child),
-          "Take " + child + " out of [" + parent + ":children], or break the loop elsewhere.");
+          "Remove " + child + " from [" + parent + ":children], or break the loop elsewhere.");
     }
     draft(parent).children.add(child);
   }

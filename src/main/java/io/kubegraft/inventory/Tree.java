@@ -26,8 +26,8 @@ sealed interface Tree {
     public String kind() {
       return switch (value) {
         case Null n -> "nothing";
-        case Unsafe u -> "a text";
-        case String s -> "a text";
+        case Unsafe u -> "a string";
+        case String s -> "a string";
         case Vaulted v -> "a !vault value";
         default -> "the value " + PyText.str(value);
       };

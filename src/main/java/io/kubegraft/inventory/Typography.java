@@ -59,7 +59,7 @@ final class Typography {
       String plain =
           switch (meant) {
             case "" -> "Delete it";
-            case " " -> "Type a plain blank there";
+            case " " -> "Type a plain space there";
             default -> "Type a plain " + meant + " there";
           };
       return plain + (origin.line() == 0 ? "." : ":\n" + command(origin));
@@ -156,7 +156,7 @@ final class Typography {
             + " has "
             + sign.words()
             + (sign.isInvisible()
-                ? ", which can't be seen"
+                ? ", which is invisible"
                 : ", which only looks like " + sign.meant()),
         sign.mend(origin));
   }

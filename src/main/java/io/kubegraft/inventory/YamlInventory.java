@@ -70,7 +70,7 @@ final class YamlInventory {
   private void group(Tree.Entry entry, Tree body) {
     if (!(body instanceof Tree.Dict) && !body.isNull()) {
       if (body instanceof Tree.Leaf(String text, int line)) {
-        Typography.refuseIn(text, "What stands below " + entry.key(), at(line), "");
+        Typography.refuseIn(text, "What is listed under " + entry.key(), at(line), "");
       }
       warnings.accept(
           "%s: %s is not a group: expected a dictionary, found %s. Skipped, as Ansible does."
@@ -93,7 +93,7 @@ final class YamlInventory {
     }
     throw InventoryException.at(
         at(entry.line()),
-        "A " + what + "'s name must be a text, not " + new Tree.Leaf(entry.key(), 0).kind(),
+        "A " + what + "'s name must be a string, not " + new Tree.Leaf(entry.key(), 0).kind(),
         "Put quotes around it: \"" + PyText.str(entry.key()) + "\":");
   }
 

@@ -126,7 +126,7 @@ final class YamlReader {
         throw InventoryException.at(
             origin,
             line,
-            "This line came along from a chat or a web page",
+            "This line was pasted from a chat or a web page",
             "Delete it, and the one like it at the end.");
       }
       if (GLUED.matcher(line.strip()).matches() || INDENTED.matcher(line).lookingAt()) {
@@ -157,7 +157,7 @@ final class YamlReader {
     return InventoryException.at(
         new Origin(file, line),
         lineOf(text, line),
-        "A value starts with {{ and has no quotes, so YAML does not read it as text",
+        "A value starts with {{ and has no quotes, so YAML does not read it as a string",
         "Put the whole value in quotes: name: \"{{ other }}/more\"");
   }
 
@@ -219,7 +219,7 @@ final class YamlReader {
         if (jinja > 0) {
           throw unquotedJinja(file, text, jinja);
         }
-        throw wrong(keyNode, "A key must be one word or text", "Write key: value.");
+        throw wrong(keyNode, "A key must be a scalar", "Write key: value.");
       }
       requireSeen(scalar);
       Object key =

@@ -19,8 +19,7 @@ public final class CommandReference {
     CommandReference page = new CommandReference();
     page.line("# Commands");
     page.line("");
-    page.line(
-        "What `--help` and the man pages say, on one page. It is generated from the program.");
+    page.line("The text of `--help` and the man pages, on one page. This page is generated.");
     all(program).forEach(page::command);
     return page.text.toString();
   }

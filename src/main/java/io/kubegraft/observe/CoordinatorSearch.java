@@ -208,7 +208,7 @@ final class CoordinatorSearch implements AutoCloseable {
     Duration silent = TimeLimits.stretched(timeouts.silent());
     if (fleet.silent(name, silent)) {
       running.cancel(true);
-      ends.put(name, new End.Out("no answer within " + said(silent) + ": is it off?"));
+      ends.put(name, new End.Out("no response within " + said(silent) + ": is it powered off?"));
       return true;
     }
     return false;
@@ -272,7 +272,7 @@ final class CoordinatorSearch implements AutoCloseable {
       return new End.Found(cluster);
     }
     return new End.Sick(
-        api.or(() -> Optional.of(new Health.Unknown("no answer yet"))), Optional.of(etcd));
+        api.or(() -> Optional.of(new Health.Unknown("no response yet"))), Optional.of(etcd));
   }
 
   private static Optional<Health> within(Future<Health> asking, Duration limit) {
@@ -329,7 +329,7 @@ final class CoordinatorSearch implements AutoCloseable {
             // Whoever has shown a sign of life and said nothing yet may be slow; that is not off.
             case null ->
                 new Outage.Seen(
-                    new Health.Unknown("no answer yet; it may be slow"), Optional.empty());
+                    new Health.Unknown("no response yet; it may be slow"), Optional.empty());
             case End.Found _ -> throw new IllegalStateException(name + " was found");
             case End.Sick(var api, _) -> new Outage.Seen(Health.healthy(), api);
             case End.New() ->
@@ -352,9 +352,7 @@ final class CoordinatorSearch implements AutoCloseable {
         best.flatMap(entry -> etcd(entry.getValue()))
             .orElseGet(() ->
                 new EtcdState(
-                    Set.of(),
-                    List.of(),
-                    new Health.Unknown("no host that has access to it answers"))),
+                    Set.of(), List.of(), new Health.Unknown("no host with access to it responds"))),
         best.filter(entry -> etcd(entry.getValue()).isPresent()).map(Map.Entry::getKey));
   }
 

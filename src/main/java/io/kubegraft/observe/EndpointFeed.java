@@ -74,7 +74,7 @@ public final class EndpointFeed {
       listener.confirmed();
       // A server that shuts down ends each watch at once.
       if (!shortest.passed()) {
-        throw new IOException("the server has ended the watch");
+        throw new IOException("the server closed the watch");
       }
     }
   }

@@ -115,8 +115,7 @@ public final class LiveCluster implements AutoCloseable {
     if (parts.isEmpty()) {
       throw new ObserveException(
           Code.CLUSTER_UNREADABLE,
-          host.name()
-              + " is no control plane made by kubeadm: there is no /etc/kubernetes/admin.conf",
+          host.name() + " is not a kubeadm control plane: there is no /etc/kubernetes/admin.conf",
           Next.words("name a control plane"));
     }
     return open(host, parts, Timeouts.LONG);

@@ -9,7 +9,7 @@ public final class OutageException extends RuntimeException {
   private final transient Outage outage;
 
   public OutageException(Outage outage) {
-    super("no control plane of the inventory answers");
+    super("no control plane in the inventory responds");
     this.outage = outage;
   }
 

@@ -56,7 +56,7 @@ public final class ProbedApi implements Probed {
       // The body names every check; those that failed are what is wanted.
       String failed =
           body.lines().filter(line -> line.startsWith("[-]")).findFirst().orElse("not ready");
-      return new Health.Unhealthy("/readyz answers " + status + " " + failed);
+      return new Health.Unhealthy("/readyz returns " + status + " " + failed);
     }
     return health(SingleServer.reply(exchange, 200));
   }

@@ -109,7 +109,7 @@ final class SingleServer implements AutoCloseable {
             yield new Reply.Answered(body);
           }
         }
-        yield new Reply.Failed("it answers " + status + " " + ApiWords.firstLine(body));
+        yield new Reply.Failed("it returns " + status + " " + ApiWords.firstLine(body));
       }
     };
   }

@@ -39,7 +39,7 @@ public record PlanDifference(List<String> less, List<String> more) {
         before.leftOut().stream().map(PlanFingerprint.Out::host).collect(Collectors.toSet());
     now.leftOut().stream()
         .filter(left -> !out.contains(left.host()))
-        .forEach(left -> more.add("now left out: " + Problem.on(left.host(), left.what())));
+        .forEach(left -> more.add("now skipped: " + Problem.on(left.host(), left.what())));
     more.addAll(changed(old, fresh));
     more.addAll(byHost("new: ", without(fresh, old)));
     return new PlanDifference(byHost("no longer needed: ", without(old, fresh)), more);

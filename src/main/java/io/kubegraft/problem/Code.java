@@ -9,33 +9,32 @@ import java.util.Optional;
 public enum Code {
   INPUT(
       Group.TYPED,
-      "The command line is wrong",
-      "An option, an argument or a file that it names is wrong or missing. No host was "
-          + "contacted. `kubegraft COMMAND --help` lists the options."),
+      "The command line is invalid",
+      "An option, an argument or a file that it names is invalid or missing. No host was"
+          + " contacted. `kubegraft COMMAND --help` lists the options."),
   OUTPUT(
       Group.TYPED,
       "The output can't be written",
-      "Standard output, or the file that was named, can't be written to, usually because the "
-          + "disk is full. A run continues all the same: `kubegraft runs` shows the folder with "
-          + "its events. A pipe that its reader has closed, as `head` does, is no problem."),
+      "Standard output or the named file can't be written, usually because the disk is"
+          + " full. A run still continues: `kubegraft runs` shows the directory with its events."
+          + " A pipe that its reader closes, as `head` does, is not an error."),
   INVENTORY(
       Group.TYPED,
       "The inventory can't be used",
-      "A file of the inventory can't be read the way Ansible reads it, or a value in it "
-          + "is impossible. The message shows file and line. No host was contacted."),
+      "An inventory file can't be parsed the way Ansible parses it, or has an invalid"
+          + " value. The message shows the file and line. No host was contacted."),
   INVENTORY_CONTRADICTS(
       Group.TYPED,
       "A variable contradicts the live cluster",
-      "apply does not upgrade the cluster: it sets up new nodes like the existing "
-          + "ones. So it refuses a variable that asks for another version, network or runtime. "
-          + "Set the variable to what the cluster has, or change the cluster first."),
+      "apply does not upgrade the cluster: it sets up new nodes like the existing ones. It"
+          + " therefore refuses a variable that asks for another version, network or runtime. Set"
+          + " the variable to the cluster's value, or change the cluster first."),
   ADDRESS_UNKNOWN(
       Group.TYPED,
-      "The node's address is not clear",
-      "The cluster knows a node by one address. Kubespray takes `ip`, otherwise "
-          + "`access_ip`, otherwise the address of the default route. Here that address is "
-          + "unknown, or the host does not have it. Set `ip` in the inventory (and `ip6` in "
-          + "dual-stack clusters)."),
+      "The node's address is ambiguous",
+      "A node registers with one address. Kubespray uses `ip`, then `access_ip`, then the"
+          + " address of the default route. Here that address is unknown, or the host does not"
+          + " have it. Set `ip` in the inventory (and `ip6` in dual-stack clusters)."),
   ADDRESS_TAKEN(
       Group.TYPED,
       "The host's address or name belongs to a live node",
@@ -44,24 +43,24 @@ public enum Code {
   SSH_UNREACHABLE(
       Group.REACHING,
       "A host can't be reached over SSH",
-      "Its name is not found, it refuses the connection, there is no route, or it does "
-          + "not answer in time. A host that is switched off looks the same. Check "
-          + "`ansible_host`, `ansible_port` and the jump host in the inventory."),
+      "Its name does not resolve, it refuses the connection, there is no route, or it does"
+          + " not respond in time. A host that is powered off looks the same. Check"
+          + " `ansible_host`, `ansible_port` and the jump host in the inventory."),
   SSH_NO_WAY_ON(
       Group.REACHING,
       "A port can't be reached from a host",
-      "The SSH connection to the host works. From there, a port of another host or of "
-          + "the host itself refuses the connection or does not answer."),
+      "The SSH connection to the host works. From there, a port on another host or on the"
+          + " host itself refuses the connection or does not respond."),
   SSH_HOST_KEY_UNKNOWN(
       Group.REACHING,
       "A host's key is not in known_hosts",
-      "kubegraft never accepts an unknown key by itself. Compare the fingerprint with "
-          + "the one on the host's console, then add the key with `kubegraft trust HOST`."),
+      "kubegraft never accepts an unknown key automatically. Compare the fingerprint with"
+          + " the one on the host's console, then add the key with `kubegraft trust HOST`."),
   SSH_HOST_KEY_CHANGED(
       Group.REACHING,
       "A host's key differs from the one in known_hosts",
-      "The host was reinstalled, or another machine answers at its address. Find out "
-          + "which before you remove the old key."),
+      "The host was reinstalled, or another machine is using its address. Find out which"
+          + " before you remove the old key."),
   SSH_LOGIN(
       Group.REACHING,
       "SSH login failed",
@@ -70,8 +69,8 @@ public enum Code {
   SUDO(
       Group.REACHING,
       "sudo failed on a host",
-      "sudo refused, or needs a password that is missing or wrong. `-b` uses sudo, `-K` "
-          + "asks for its password."),
+      "sudo was denied, or its password is missing or wrong. `-b` enables sudo, and `-K`"
+          + " prompts for its password."),
   REMOTE_DEADLINE(
       Group.REACHING,
       "A command on a host timed out",
@@ -84,69 +83,71 @@ public enum Code {
   SSH_LOST(
       Group.REACHING,
       "An SSH connection was lost",
-      "The network, the host or its sshd closed it. Run `kubegraft apply -i inventory.ini` again: it "
-          + "finds what the step has already done, and continues from there."),
+      "The network, the host or its sshd closed it. Run `kubegraft apply -i inventory.ini`"
+          + " again: it detects what the step has already done, and resumes from there."),
   INTERRUPTED(
       Group.REACHING,
       "kubegraft was interrupted",
-      "Someone pressed Ctrl-C, or the process was terminated. kubegraft finishes the "
-          + "current step where that is possible. Run `kubegraft apply -i inventory.ini` again to continue."),
+      "Someone pressed Ctrl-C, or the process was terminated. kubegraft finishes the"
+          + " current step where possible. Run `kubegraft apply -i inventory.ini` again to"
+          + " resume."),
   CLUSTER_UNREACHABLE(
       Group.CLUSTER,
-      "No control plane of the inventory answers",
-      "kubegraft reads the cluster over SSH, through the first control plane with an API "
-          + "server that answers. None does: the hosts can't be reached, or their API servers "
-          + "are not running."),
+      "No control plane in the inventory responds",
+      "kubegraft reads the cluster over SSH, through the first control plane whose API"
+          + " server responds. None does: the hosts are unreachable, or their API servers are not"
+          + " running."),
   CLUSTER_UNREADABLE(
       Group.CLUSTER,
       "The cluster can't be read",
-      "An answer did not come, or is not what kubegraft expected."),
+      "A request got no response, or an unexpected one."),
   API_NOT_READY(
       Group.CLUSTER,
       "An API server is not ready",
-      "Before kubegraft changes anything, every API server that the run needs must "
-          + "answer /readyz with ok. Unknown counts as not ready."),
+      "Before kubegraft changes anything, /readyz must return ok on every API server that"
+          + " the run needs. Unknown counts as not ready."),
   API_REFUSED(
       Group.CLUSTER,
-      "The Kubernetes API refused a request",
-      "Usual reasons are an admission webhook, a quota or missing permissions. The "
-          + "message shows the server's answer."),
+      "The Kubernetes API rejected a request",
+      "Common causes are an admission webhook, a quota or missing permissions. The message"
+          + " shows the server's response."),
   ETCD_UNHEALTHY(
       Group.CLUSTER,
       "etcd is not healthy",
-      "Before kubegraft changes control planes or etcd members, all members must answer, have the"
-          + " same leader and belong to one cluster: adding a member while another one is down can"
-          + " cost etcd its quorum. Workers can be added as long as etcd has its quorum. If a"
-          + " member is down, switch on its host. If the host is dead: `kubegraft remove HOST"
-          + " --offline -i inventory.ini`, or the same with MEMBER instead of HOST where the inventory has no such"
-          + " host any more. The alarm NOSPACE means that a database has reached its quota, and"
-          + " etcd accepts no writes: `etcdctl compact REVISION`, `etcdctl defrag --cluster`,"
-          + " `etcdctl alarm disarm`. The alarm CORRUPT means that one member's data differ from"
-          + " the others': remove that member, add it again, and disarm the alarm."),
+      "Before kubegraft changes control planes or etcd members, all members must respond,"
+          + " have the same leader and belong to one cluster: adding a member while another is"
+          + " down can cost etcd its quorum. Workers can be added as long as etcd has quorum. If"
+          + " a member is down, power on its host. If the host is dead, run `kubegraft remove"
+          + " HOST --offline -i inventory.ini`; use the member's name if the host is no longer in"
+          + " the inventory. The NOSPACE alarm (`database space exceeded`) means that a database"
+          + " has reached its quota, and etcd rejects writes: run `kubegraft defrag -i"
+          + " inventory.ini`. The CORRUPT alarm means that one member's data differs from the"
+          + " others': `kubegraft replace HOST HOST -i inventory.ini` rebuilds that member."),
   ETCD_QUORUM_LOST(
       Group.CLUSTER,
-      "etcd has lost its quorum",
-      "More than half of its members must answer, and they don't. Running pods continue, "
-          + "but nothing can be read or changed through the API. Start the members that are "
-          + "down: their data is still on their disks. Don't remove or re-create any member. Only "
-          + "if too many of them are lost for good: `kubegraft recover -i inventory.ini`."),
+      "etcd has lost quorum",
+      "More than half of the members must respond, and they don't. Running pods are not"
+          + " affected, but nothing can be read or changed through the API. Start the members"
+          + " that are down: their data is still on their disks. Don't remove or recreate any"
+          + " member. Only if too many of them are permanently lost, run `kubegraft recover -i"
+          + " inventory.ini`."),
   RECOVERY(
       Group.CLUSTER,
       "The cluster can't be recovered this way",
-      "`kubegraft recover -i inventory.ini` makes a new cluster of one member from what is left of etcd. It does "
-          + "so only if the quorum is lost for good, if nothing speaks for another member with "
-          + "newer data, and if there is room for a copy of the data first."),
+      "`kubegraft recover -i inventory.ini` creates a new single-member cluster from what"
+          + " survives of etcd. It does so only if quorum is permanently lost, no other member"
+          + " may have newer data, and there is space to copy the data first."),
   ETCD_SEVERAL_CLUSTERS(
       Group.CLUSTER,
-      "etcd's members belong to more than one cluster",
-      "They answer with different cluster IDs, so some of them have other data. You must "
-          + "decide which cluster is the right one."),
+      "The etcd members belong to more than one cluster",
+      "They report different cluster IDs, so some of them have different data. You must"
+          + " decide which cluster is the right one."),
   ETCD_UNFINISHED_MEMBER(
       Group.CLUSTER,
       "etcd has an unfinished member",
-      "It was added and never started, or it is still a learner without a vote. No other "
-          + "member can be added until it is finished or removed. If its host is part of the "
-          + "plan, the run finishes it. Otherwise remove it."),
+      "It was added and never started, or it is still a learner. No other member can be"
+          + " added until it is promoted or removed. If its host is part of the plan, the run"
+          + " finishes adding it. Otherwise, remove it."),
   ETCD_NAME_TAKEN(
       Group.CLUSTER,
       "Two etcd members would have the same name",
@@ -154,16 +155,16 @@ public enum Code {
   ETCD_TOO_OLD(
       Group.CLUSTER,
       "etcd is too old to add members safely",
-      "kubegraft adds members as learners, which have no vote until they have all data. "
-          + "etcd supports learners from version 3.4."),
+      "kubegraft adds members as learners, which don't vote until they have caught up. etcd"
+          + " supports learners from version 3.4."),
   ETCD_OTHER(
       Group.CLUSTER,
-      "The inventory names another etcd",
+      "The inventory describes a different etcd cluster",
       "No host of its etcd group is a member of the live etcd. Adding these hosts would "
           + "create a second etcd cluster."),
   ETCD_QUORUM(
       Group.CLUSTER,
-      "etcd would lose its quorum during the change",
+      "etcd would lose quorum during the change",
       "kubegraft simulates the change member by member. At every moment enough members "
           + "must be able to vote."),
   ETCD_EVEN(
@@ -173,27 +174,27 @@ public enum Code {
           + "of two. `--accept-even` allows it."),
   ENDPOINT(
       Group.CLUSTER,
-      "The API has no address of its own, or a host would not reach it",
-      "Control planes can only be added to a cluster whose API has an address that can lead to any "
-          + "of them: a name in DNS or in /etc/hosts, or a virtual address. A plain `kubeadm init` "
-          + "sets none. `kubegraft endpoint` puts one everywhere. A host does not reach an address "
-          + "that its NO_PROXY lacks, or whose name cloud-init takes out of /etc/hosts."),
+      "The control plane endpoint is missing or unreachable",
+      "Control planes can only be added to a cluster with an endpoint that can point to any"
+          + " of them: a name in DNS or /etc/hosts, or a virtual IP. A plain `kubeadm init` sets"
+          + " none; `kubegraft endpoint` sets one everywhere. A host can't reach an endpoint that"
+          + " is missing from its NO_PROXY, or whose name cloud-init removes from /etc/hosts."),
   ETCD_STACKED(
       Group.CLUSTER,
-      "kubeadm runs this cluster's etcd (stacked etcd)",
-      "There each control plane has its own etcd member: both come and go together. Something here "
-          + "does not fit that, and the message says what."),
+      "The change conflicts with stacked etcd",
+      "With stacked etcd, each control plane has its own etcd member, and the two are added"
+          + " and removed together. The message says what conflicts with that."),
   ETCD_CA_KEY(
       Group.CLUSTER,
-      "The key that signs etcd's certificates was not found",
-      "New members and control planes need certificates. These are signed with "
-          + "ca-key.pem on the host of an etcd member, which also needs openssl."),
+      "The etcd CA key was not found",
+      "New members and control planes need certificates. They are signed with ca-key.pem on"
+          + " an etcd host, which also needs openssl."),
   ETCD_LEFTOVER(
       Group.CLUSTER,
-      "The host has data of an etcd member",
-      "Someone may need this data. kubegraft never starts a member on old data and never "
-          + "deletes any. Find out which cluster it belongs to. If nobody needs it, move it to "
-          + "another folder."),
+      "The host has etcd member data",
+      "Someone may need this data. kubegraft never starts a member on old data, and never"
+          + " deletes it. Find out which cluster it belongs to. If no one needs it, move it to"
+          + " another directory."),
   CONTROL_PLANES_GONE(
       Group.CLUSTER,
       "No live control plane is in the inventory",
@@ -201,45 +202,51 @@ public enum Code {
   CLOCK_UNKNOWN(
       Group.CLUSTER,
       "The clocks can't be compared",
-      "kubegraft compares a new host's clock with the clock of the control plane through "
-          + "which it reads the cluster. That host could not be checked."),
+      "kubegraft compares a new host's clock with that of the control plane through which"
+          + " it reads the cluster. That control plane could not be checked."),
   CERTIFICATES_EXPIRED(
       Group.CLUSTER,
       "Certificates have expired",
-      "kubeadm's certificates are valid for one year. After that the API can't be used, and a kubelet that restarts starts no pod. `kubegraft certs` lists them over SSH, and `kubegraft certs renew` brings the cluster back."),
+      "kubeadm's certificates are valid for one year. After that, clients fail with `x509:"
+          + " certificate has expired or is not yet valid`, and a restarted kubelet starts no"
+          + " pods. `kubegraft certs` lists the certificates over SSH, and `kubegraft certs"
+          + " renew` recovers the cluster."),
   CERTIFICATE_CLOCK(
       Group.CLUSTER,
-      "A clock is too wrong for certificates",
-      "A host whose clock is wrong takes good certificates for expired ones. kubegraft signs nothing for a host whose clock differs from this machine's by more than 5 minutes. Set the clock that is wrong: no renewal may be needed then."),
+      "Clock skew is too large for certificates",
+      "A host with a wrong clock treats valid certificates as expired. kubegraft signs"
+          + " nothing for a host whose clock differs from this machine's by more than 5 minutes."
+          + " Correct the clock first: a renewal may then be unnecessary."),
   COMPONENTS_DIFFER(
       Group.CLUSTER,
       "kubeadm-config differs from what is running",
-      "kubeadm writes a new control plane's static pods from ConfigMap "
-          + "kube-system/kubeadm-config. Where it differs from the running control planes, the "
-          + "new one would behave differently."),
+      "kubeadm generates a new control plane's static pods from ConfigMap"
+          + " kube-system/kubeadm-config. If that differs from the running control planes, the"
+          + " new one would behave differently."),
   SECOND_MANIFEST(
       Group.CLUSTER,
-      "Two files describe the same static pod",
-      "A kubelet reads every file in /etc/kubernetes/manifests whose name does not begin with a "
-          + "dot, a backup too. Of two for the same pod it runs one, so a change of the other may "
-          + "have no effect."),
+      "Two files define the same static pod",
+      "A kubelet reads every file in /etc/kubernetes/manifests whose name does not start"
+          + " with a dot, including backups. If two define the same pod, it runs one, so a change"
+          + " to the other may have no effect."),
   VERSION_SKEW(
       Group.CLUSTER,
-      "The versions don't fit together",
+      "The version skew is not supported",
       "A kubelet must not be newer than an API server, and at most three minor versions "
           + "older (two before 1.28). Control planes must be within one minor version of each "
           + "other."),
   UPGRADE_REFUSED(
       Group.CLUSTER,
-      "The cluster can't be upgraded as it is",
-      "An upgrade needs every control plane, releases for each minor version on the way, and no "
-          + "change that is not finished. `kubegraft fetch` downloads releases."),
+      "The cluster is not ready for an upgrade",
+      "An upgrade needs every control plane, a release of each intermediate minor version,"
+          + " and no unfinished change. `kubegraft fetch` downloads releases."),
   REMOVED_API(
       Group.CLUSTER,
       "Clients or stored objects may still use an API that the upgrade removes",
-      "Each API server tells which deprecated APIs were asked for since it started (the metric "
-          + "`apiserver_requested_deprecated_apis`), but not by whom: it may be Kubernetes' own garbage "
-          + "collector. Update the clients, then continue with `--accept-removed-api GROUP/VERSION`."),
+      "Each API server reports which deprecated APIs were requested since it started (the"
+          + " metric `apiserver_requested_deprecated_apis`), but not by which client: it may be"
+          + " Kubernetes' own garbage collector. Update the clients, then continue with"
+          + " `--accept-removed-api GROUP/VERSION`."),
   NOT_SUPPORTED(
       Group.CLUSTER,
       "kubegraft does not support this yet",
@@ -252,67 +259,66 @@ public enum Code {
   DONOR(
       Group.JOINING,
       "There is no donor, or it can't be read",
-      "A new node is copied from its donor: a Ready node with the same role, "
-          + "architecture, OS family and container runtime. A worker is copied from a control "
-          + "plane where no worker is Ready. `--donor HOST` selects one."),
+      "A new node is copied from its donor: a Ready node with the same role, architecture,"
+          + " OS family and container runtime. If no worker is Ready, a worker is copied from a"
+          + " control plane. `--donor HOST` selects the donor."),
   NODE_ADDRESSES(
       Group.JOINING,
       "The cluster has no addresses for a new node",
-      "Each node gets a block of the pod range for its pods, and none is left; or the host's "
-          + "own address lies in the range of pods or Services. Remove a node, widen the range, "
-          + "or give the host another address."),
+      "Each node gets a block of the pod CIDR, and none is left; or the host's own address"
+          + " is in the pod or Service range. Remove a node, widen the range, or give the host"
+          + " another address."),
   NODE_NETWORK(
       Group.JOINING,
       "The pod network must be set up for each node",
-      "BGP peers of one node, route reflectors, and a CNI configuration that no DaemonSet "
-          + "writes are not made by kubegraft. Without them the node's pods reach nobody. "
-          + "Set them up first, or add the host with Kubespray."),
+      "kubegraft does not create per-node BGP peers, route reflectors, or a CNI"
+          + " configuration that no DaemonSet writes. Without them, the node's pods have no"
+          + " connectivity. Set them up first, or add the host with Kubespray."),
   NODE_PROVIDER_ID(
       Group.JOINING,
-      "A new node needs a provider ID of its own",
-      "The donor's kubelet is told which machine of the cloud it runs on. A node with the "
-          + "same ID would get that machine's volumes, and be deleted with it. Set "
-          + "the host's own ID in its `kubelet_custom_flags`."),
+      "A new node needs its own provider ID",
+      "The donor's kubelet is configured with the ID of its cloud instance. A node with the"
+          + " same ID would get that instance's volumes, and be deleted with it. Set the host's"
+          + " own ID in its `kubelet_custom_flags`."),
   KUBELET_CLOSED(
       Group.JOINING,
-      "Kubelets would shut a new control plane out",
+      "Kubelets would block a new control plane",
       "Their systemd unit has `IPAddressDeny`, and its `IPAddressAllow` does not cover the "
           + "new control plane. Its API server could not read logs or run commands in pods. "
           + "The message has the command for each node."),
   HOST_ROOT(
       Group.JOINING,
-      "kubegraft has no root rights on the host",
+      "kubegraft can't become root on the host",
       "Log in as root, or as a user with sudo (`-b`)."),
   HOST_SYSTEM(
       Group.JOINING,
       "The host's system differs from its donor's",
-      "Programs and settings are copied from the donor, so both need the same "
-          + "architecture, OS family, SELinux mode and systemd."),
+      "Binaries and configuration are copied from the donor, so both need the same"
+          + " architecture, OS family, SELinux mode and systemd."),
   HOST_LIBC(
       Group.JOINING,
-      "The host can't run the donor's programs",
-      "Programs that are not statically linked need the same loader, and a libc at least "
-          + "as new as the one they were built for."),
+      "The host can't run the donor's binaries",
+      "Dynamically linked binaries need the same loader, and a libc at least as new as the"
+          + " one they were built for."),
   HOST_LEFTOVER(
       Group.JOINING,
-      "The host has files of a cluster",
+      "The host has files from a cluster",
       "It was a node before, or still is one. kubegraft never changes a node of another "
           + "cluster. If it was a node before, move the old files away first."),
   HOST_FIREWALL(
       Group.JOINING,
       "The host has a firewall that its donor does not have",
-      "Kubespray does not configure firewalls. Switch it off as on the other nodes, or "
-          + "open the ports that a node needs."),
+      "Kubespray does not configure firewalls. Disable it as on the other nodes, or open"
+          + " the ports that a node needs."),
   HOST_KERNEL(
       Group.JOINING,
-      "The kernel is too old, or lacks something",
+      "The kernel is too old, or lacks a feature",
       "A node needs a certain kernel version, modules, settings and cgroup controllers. "
           + "A new kernel needs a reboot, so kubegraft does not install one."),
   HOST_CLOCK(
       Group.JOINING,
       "The host's clock is wrong",
-      "Certificates, leases and etcd depend on the time. At most 2 seconds of difference "
-          + "are allowed."),
+      "Certificates, leases and etcd depend on the time. The allowed skew is 2 seconds."),
   HOST_NAME(
       Group.JOINING,
       "The host's name can't be used",
@@ -326,7 +332,7 @@ public enum Code {
   HOST_PORTS(
       Group.JOINING,
       "A port that the node needs is in use",
-      "Another program listens there. Find out which one, and stop it or change its port."),
+      "Another process listens there. Find out which one, and stop it or change its port."),
   HOST_SIZE(
       Group.JOINING,
       "The machine is too small",
@@ -335,14 +341,14 @@ public enum Code {
   HOST_DISK(
       Group.JOINING,
       "There is too little free space on a disk",
-      "Images, pods, programs and etcd's data need space."),
+      "Images, pods, binaries and etcd's data need space."),
   HOST_TOOLS(
       Group.JOINING,
       "Commands are missing on the host",
       "A node needs them, and the host's own package manager must install them."),
   HOST_NEEDS(
       Group.JOINING,
-      "A file is missing that the donor's configuration uses",
+      "A file that the donor's configuration uses is missing",
       "kubegraft does not copy it: it belongs to a package or to the operating system."),
   HOST_API(
       Group.JOINING,
@@ -356,24 +362,24 @@ public enum Code {
   HOST_UNKNOWN(
       Group.JOINING,
       "Something on the host could not be checked",
-      "Unknown counts as not fit. Run the command that is shown to check it yourself."),
+      "Unknown counts as failed. Run the command in the message to check it yourself."),
   LOCKED(
       Group.BEFORE,
       "Another run is active on this cluster",
-      "Only one run at a time can change a cluster. The message shows who runs it, and since "
-          + "when. The lock of a run that was killed ends by itself after about a minute. "
-          + "`--break-lock` takes it over at once, after asking."),
+      "Only one run at a time can change a cluster. The message shows who started it, and"
+          + " when. The lock of a killed run expires after about a minute. `--break-lock` takes"
+          + " it over immediately, after asking."),
   NOT_CONFIRMED(
       Group.BEFORE,
       "The run was not confirmed",
-      "`apply` asks before it changes anything, and continues only after `yes`. With "
-          + "`--yes` it does not ask."),
+      "`apply` prompts before it changes anything, and continues only after `yes`. `--yes`"
+          + " skips the prompt."),
   PLAN_CHANGED(
       Group.BEFORE,
       "The cluster has changed since the plan",
-      "The message shows what changed. Nothing was done. With `--yes`, or where only "
-          + "fewer steps are left, the run continues with the new plan. A saved plan is done as "
-          + "it was saved or not at all: save a new one."),
+      "The message shows what changed. Nothing was done. With `--yes`, or if the new plan"
+          + " only has fewer steps, the run continues with the new plan. A saved plan is applied"
+          + " exactly as saved or not at all: save a new one."),
   NOT_WELL(
       Group.BEFORE,
       "A health check before a step failed",
@@ -382,28 +388,29 @@ public enum Code {
   STATE_FOLDER(
       Group.BEFORE,
       "The run can't be saved on disk",
-      "Each run saves its plan and its steps in $XDG_STATE_HOME/kubegraft (or "
-          + "~/.local/state/kubegraft). kubegraft can't write to this folder."),
+      "Each run saves its plan and events in $XDG_STATE_HOME/kubegraft (or"
+          + " ~/.local/state/kubegraft). kubegraft can't write to this directory."),
   MEND_FAILED(
       Group.STEPS,
       "Something on the host could not be fixed",
-      "The message shows what was tried, and the host's answer."),
+      "The message shows what was attempted, and the host's output."),
   BALANCER(
       Group.STEPS,
-      "The command for the load balancer failed",
-      "The inventory variable kubegraft_balancer_hook names a command that tells your load balancer "
-          + "of API servers that come and go: `COMMAND in|out NODE ADDRESS:PORT`. It is run on the "
-          + "machine with kubegraft. Its output is shown."),
+      "The load balancer hook failed",
+      "The inventory variable kubegraft_balancer_hook names a command that adds API servers"
+          + " to your load balancer and removes them: `COMMAND in|out NODE ADDRESS:PORT`. It runs"
+          + " on the machine that runs kubegraft. The message shows its output."),
   VIRTUAL_ADDRESS(
       Group.STEPS,
-      "The API's virtual address can't be shared or given up",
-      "keepalived or kube-vip moves it between control planes. Two hosts must never have it, and the "
-          + "API must answer there when one leaves. The step took back what it had changed."),
+      "The API's virtual IP can't be shared or released",
+      "keepalived or kube-vip moves it between control planes. Two hosts must never hold it"
+          + " at once, and the API must respond there when one is removed. The step rolled back"
+          + " its changes."),
   COPY_FAILED(
       Group.STEPS,
       "A file was not copied correctly",
-      "After copying, its content, size, owner or mode differs from the original. The "
-          + "usual reason is a full disk."),
+      "After copying, its content, size, owner or mode differs from the original. The usual"
+          + " cause is a full disk."),
   TRACES(
       Group.STEPS,
       "A copied file still has the donor's name or address",
@@ -416,31 +423,32 @@ public enum Code {
           + "version was tested in this cluster."),
   PACKAGE_BUSY(
       Group.STEPS,
-      "Another program uses the host's package manager",
-      "A new machine installs updates in its first minutes. kubegraft waits 20 minutes for that. "
-          + "When the other program is done, `kubegraft apply -i inventory.ini` continues."),
+      "The host's package manager is locked",
+      "A new machine often installs updates in its first minutes. kubegraft waits up to 20"
+          + " minutes for that. When the other process has finished, `kubegraft apply -i"
+          + " inventory.ini` resumes."),
   UPGRADE(
       Group.STEPS,
-      "A program of the new version did not start",
-      "The old one runs again: kubeadm puts the old static pods back, and kubegraft the old "
-          + "kubelet, containerd or CoreDNS. The message shows why. The same command continues where "
-          + "it stopped."),
+      "An upgraded component did not start",
+      "It was rolled back: kubeadm restores the old static pods, and kubegraft the old"
+          + " kubelet, containerd or CoreDNS. The message shows why it failed. The same command"
+          + " resumes the upgrade."),
   UPGRADE_ETCD(
       Group.STEPS,
-      "A member of etcd did not get its new version",
-      "No further member is touched, and the message says which version this one runs. The same "
-          + "command tries again; `--keep etcd` upgrades Kubernetes alone. Members of two minor "
-          + "versions work together meanwhile."),
+      "An etcd member was not upgraded",
+      "No further member is touched, and the message says which version this one runs. The"
+          + " same command retries; `--keep etcd` upgrades only Kubernetes. Members of two minor"
+          + " versions work together in the meantime."),
   UPGRADE_WORKLOADS(
       Group.STEPS,
       "A workload has fewer ready pods than before a drain",
-      "An upgrade touches no further node then: the next drain could take the last ones. The same "
-          + "command waits again, and then continues."),
+      "The upgrade touches no further node, because the next drain could evict the last"
+          + " ones. The same command waits again, and then resumes."),
   UPGRADE_CHECK(
       Group.STEPS,
-      "Your own check failed during an upgrade",
-      "The command of `--check` ended with another exit status than 0. Nothing further is touched. "
-          + "The same command runs the check again, and then continues where it stopped."),
+      "Your health check failed",
+      "The `--health-check` command exited with a non-zero status. Nothing further is"
+          + " touched. The same command runs the check again, and then resumes."),
   IMAGES(
       Group.STEPS,
       "Images are missing on the host",
@@ -448,8 +456,8 @@ public enum Code {
   JOIN(
       Group.STEPS,
       "kubeadm join failed",
-      "The message shows kubeadm's output. Run `kubegraft apply -i inventory.ini` again: it finds what "
-          + "kubeadm has already done, and continues from there."),
+      "The message shows kubeadm's output. Run `kubegraft apply -i inventory.ini` again: it"
+          + " detects what kubeadm has already done, and resumes from there."),
   NODE_NOT_READY(
       Group.STEPS,
       "The new node did not pass its checks",
@@ -460,18 +468,19 @@ public enum Code {
           + "pod."),
   TRIAL(
       Group.STEPS,
-      "A pod on the node can't do what pods on its siblings can",
-      "Before a node takes workloads, a pod there resolves a name and reaches the API and a pod on "
-          + "another node, also with a packet of full size, and every API server reaches its "
-          + "kubelet. What fails only on this node keeps it tainted, or cordoned in an upgrade. The "
-          + "message names the way that is closed: open it, and run the same command again. "
-          + "`--skip-trial` goes on without a trial."),
+      "The node failed its smoke test",
+      "Before a node accepts workloads, a pod on it resolves a name and connects to the API"
+          + " and to a pod on another node, including with a full-size packet, and every API"
+          + " server connects to its kubelet. A check that fails only on this node keeps it"
+          + " tainted, or cordoned in an upgrade. The message names the blocked path: open it,"
+          + " and run the same command again. `--skip-smoke-test` continues without the test."),
   TRIAL_REFUSED(
       Group.STEPS,
-      "The cluster refuses the trial's pod",
-      "A webhook, a policy or a quota does not admit the pod `kubegraft-trial-…` in kube-system. It "
-          + "runs the pause image, fits Pod Security `restricted`, and has the label "
-          + "`app.kubernetes.io/name=kubegraft-trial`. Allow it, or go on with `--skip-trial`."),
+      "The cluster rejects the smoke test pod",
+      "A webhook, a policy or a quota does not admit the pod `kubegraft-trial-…` in"
+          + " kube-system. It runs the pause image, meets the `restricted` Pod Security Standard,"
+          + " and has the label `app.kubernetes.io/name=kubegraft-trial`. Allow it, or continue"
+          + " with `--skip-smoke-test`."),
   NO_DAEMONSET(
       Group.STEPS,
       "There is no DaemonSet with that name",
@@ -479,40 +488,57 @@ public enum Code {
   CERTIFICATE_REQUEST(
       Group.STEPS,
       "A certificate request is waiting for approval",
-      "The kubelet has requested its serving certificate, and nobody has approved the "
-          + "request. With `--approve-serving-csr` kubegraft approves it."),
+      "The kubelet has requested its serving certificate, and no one has approved the"
+          + " request. With `--approve-serving-csr`, kubegraft approves it."),
   CERTIFICATE_RENEWAL(
       Group.STEPS,
       "A certificate can't be renewed",
-      "A renewal needs the old certificate and its key, openssl on the host, and a valid CA whose key is on a control plane or an etcd host. Until a new certificate is proven, the old file lies beside it, with `.kubegraft-old` at the end of its name."),
+      "A renewal needs the old certificate and its key, openssl on the host, and a valid CA"
+          + " whose key is on a control plane or an etcd host. Until a new certificate is"
+          + " verified, the old file is kept next to it, with the suffix `.kubegraft-old`."),
   ROTATION(
       Group.STEPS,
-      "A rotation can't begin or go on, or is in the way",
-      "A CA or a key is replaced in three rounds: all trust both, all use one, the other is dropped. No round begins before the last one is finished everywhere. Until the end hosts differ in what they trust, so none is added or upgraded. The ConfigMap `kube-system/kubegraft-rotate-…` says how far it is."),
+      "A rotation can't start or continue, or blocks another change",
+      "A CA or a key is replaced in three rounds: trust both, use one, drop the other. No"
+          + " round starts before the previous one is finished everywhere. Until the rotation is"
+          + " finished, hosts differ in what they trust, so none can be added or upgraded."
+          + " ConfigMap `kube-system/kubegraft-rotate-…` records its progress."),
   BACKUP(
       Group.STEPS,
-      "A backup was not made",
-      "A backup counts only after it was restored on a member's host and compared with the live store. Until then it has another name, and no older backup is deleted."),
+      "A backup was not written",
+      "A backup is complete only after it was test-restored on a member's host and compared"
+          + " with the live data. Until then it has a temporary name, and no older backup is"
+          + " deleted."),
   BACKUP_FILE(
       Group.BEFORE,
       "A backup can't be opened",
-      "The password or key is wrong, or the file is damaged, or it is no backup of kubegraft. The whole file is checked before any host is contacted. `gpg --decrypt FILE | tar -t` gives a second opinion."),
+      "The password or key is wrong, or the file is corrupt or not a kubegraft backup. The"
+          + " whole file is checked before any host is contacted. `gpg --decrypt FILE | tar -t`"
+          + " gives a second opinion."),
   RESTORE(
       Group.STEPS,
       "A backup can't be restored",
-      "Every member gets the backup beside its data before anything stops. The data from before are moved aside, and never deleted. After an interruption the same command continues, also while all of etcd is stopped."),
+      "The backup is staged on every member before anything stops. The previous data is"
+          + " moved aside, and never deleted. After an interruption the same command resumes,"
+          + " even while all etcd members are stopped."),
   DEFRAG(
       Group.STEPS,
-      "etcd's store can't be made smaller",
-      "Defragmentation writes a second copy of a member's database, and gives back only the space that no object uses. If the objects themselves fill the quota, delete some or raise the quota."),
+      "etcd's database can't be shrunk",
+      "Defragmentation writes a second copy of a member's database, and frees only the"
+          + " space that no object uses. If live objects fill the quota, delete some or raise the"
+          + " quota."),
   ETCD_REBUILD(
       Group.STEPS,
-      "A member of etcd can't be built anew",
-      "`replace HOST HOST` gives a member whose data are lost, damaged or different the data of the others. All others must be healthy, have the same data, and be a quorum without it."),
+      "An etcd member can't be rebuilt",
+      "`replace HOST HOST` resyncs a member whose data is lost, corrupt or inconsistent"
+          + " from the others. All others must be healthy, have the same data, and form a quorum"
+          + " without it."),
   REBOOT(
       Group.STEPS,
-      "A host is not rebooted, or has not come back",
-      "A host reboots only if it can come back and the cluster can do without it. The first one that fails stops the run, and its node stays cordoned. The ConfigMap `kube-system/kubegraft-reboot` says which hosts are done."),
+      "A host was not rebooted, or did not come back",
+      "A host reboots only if it can come back and the cluster can tolerate its absence."
+          + " The first failure stops the run, and that node stays cordoned. ConfigMap"
+          + " `kube-system/kubegraft-reboot` records which hosts are done."),
   ETCD_CERTIFICATES(
       Group.STEPS,
       "etcd certificates are missing or wrong",
@@ -531,20 +557,20 @@ public enum Code {
   ETCD_LEARNER(
       Group.STEPS,
       "A new etcd member did not catch up",
-      "It was added as a learner, without a vote, so the quorum is unchanged. kubegraft "
-          + "removed it again where that was possible."),
+      "It was added as a learner, so quorum is unchanged. kubegraft removed it again where"
+          + " possible."),
   ETCD_PROMOTE(
       Group.STEPS,
       "A new etcd member can't be promoted",
-      "It stays a learner, without a vote, until the problem is fixed."),
+      "It stays a learner, and does not vote, until the problem is fixed."),
   ETCD_REMOVAL(
       Group.STEPS,
       "An etcd member was not removed",
-      "kubegraft removes a member only while the others have a quorum without it, and deletes its "
-          + "data only when no member has its ID any more."),
+      "kubegraft removes a member only while the others have quorum without it, and deletes"
+          + " its data only when its ID is no longer in the member list."),
   ETCD_LIST(
       Group.STEPS,
-      "The list of etcd members on a host is out of date",
+      "The etcd member list on a host is out of date",
       "/etc/etcd.env lists the members for the next start of etcd."),
   KUBEADM_CONFIG(
       Group.STEPS,
@@ -553,8 +579,8 @@ public enum Code {
   API_SERVER_UPDATE(
       Group.STEPS,
       "An API server was not updated",
-      "Its certificate or its list of etcd members is out of date. If it did not start "
-          + "with the new configuration, kubegraft restored the old one."),
+      "Its certificate or its list of etcd members is out of date. If it did not start with"
+          + " the new configuration, kubegraft rolled back to the old one."),
   PROXY(
       Group.STEPS,
       "A worker's local proxy was not updated",
@@ -562,23 +588,24 @@ public enum Code {
   NODE_FILE(
       Group.STEPS,
       "A file on the node is missing or wrong",
-      "kubegraft has just written it, or needs it. Another program may have changed it."),
+      "kubegraft has just written it, or needs it. Another process may have changed it."),
   REMOVAL(
       Group.BEFORE,
       "A node can't be removed",
-      "kubegraft removes only hosts that are named, and never the last control plane. It has to log"
-          + " in to the host, to stop what runs there; `--offline` removes a host that is dead."),
+      "kubegraft removes only the hosts that you name, and never the last control plane. It"
+          + " must log in to the host to stop what runs there; `--offline` removes a dead host."),
   STILL_NEEDED(
       Group.BEFORE,
-      "Something still needs a host that is to be removed",
-      "A PersistentVolume lies on it, or a workload or the cluster's endpoint has its name or"
-          + " address. Move the data, or change the setting, first. `--accept-volume-loss` and"
-          + " `--accept-references` continue without that, also for a host that is dead."),
+      "Something still depends on a host that is to be removed",
+      "A PersistentVolume is stored on it, or a workload or the control plane endpoint"
+          + " refers to its name or address. Move the data, or change the setting, first."
+          + " `--accept-volume-loss` and `--accept-references` continue anyway; a dead host needs"
+          + " them too."),
   NO_ROOM(
       Group.BEFORE,
-      "There is no room for the pods of the nodes to be removed",
-      "The CPU and memory that the pods request are more than what is free on the other nodes, or "
-          + "no node has the labels and taints that they need. They would stay Pending."),
+      "There is no capacity for the pods of the nodes to be removed",
+      "The pods request more CPU or memory than is free on the other nodes, or no other"
+          + " node matches their selectors and tolerations. They would stay Pending."),
   LAST_REPLICA(
       Group.STEPS,
       "The run stopped to keep an application up",
@@ -596,23 +623,24 @@ public enum Code {
   DRAIN(
       Group.STEPS,
       "A node can't be drained",
-      "Either pods would be lost (no controller creates them again, or they have data in emptyDir"
-          + " volumes): kubegraft asks for the same options as `kubectl drain`. Or pods did not go"
-          + " in time: the message says for each why, such as a PodDisruptionBudget or a finalizer."
-          + " The node stays"
-          + " cordoned; `kubectl uncordon NODE` undoes that. An upgrade uncordons it by itself."),
+      "Either pods would be lost because they have no controller or have data in emptyDir"
+          + " volumes: kubegraft needs the same options as `kubectl drain` for those. Or pods did"
+          + " not terminate in time: the message gives the reason for each, such as a"
+          + " PodDisruptionBudget or a finalizer. The node stays cordoned until you run `kubectl"
+          + " uncordon NODE`; an upgrade uncordons it automatically."),
   RELEASE_SITE(
       Group.RELEASES,
-      "A release of Kubernetes can't be fetched",
-      "The site does not answer, has no such version, or lacks a file. The message shows the exact"
-          + " address. `fetch` has options for mirrors, and `upgrade` takes those of the inventory; HTTPS_PROXY, HTTP_PROXY and"
-          + " NO_PROXY are respected. For a mirror whose certificate a CA of your own has signed,"
-          + " add that CA to this machine's, or name its file in SSL_CERT_FILE."),
+      "A Kubernetes release can't be fetched",
+      "The site does not respond, has no such version, or lacks a file. The message shows"
+          + " the exact URL. `fetch` has options for mirrors, and `upgrade` uses those in the"
+          + " inventory; HTTPS_PROXY, HTTP_PROXY and NO_PROXY are respected. For a mirror with a"
+          + " certificate from a private CA, add that CA to this machine's trust store, or name"
+          + " its file in SSL_CERT_FILE."),
   RELEASE_CHECKSUM(
       Group.RELEASES,
-      "A fetched file is not what was published",
-      "Its checksum differs from the one that the site publishes beside it, so the file was"
-          + " deleted. A mirror or a proxy may have an old or incomplete copy."),
+      "A fetched file has the wrong checksum",
+      "Its checksum differs from the published one, so the file was deleted. A mirror or a"
+          + " proxy may have an old or incomplete copy."),
   RELEASE_NODE(
       Group.RELEASES,
       "A node does not have this release",
@@ -622,7 +650,7 @@ public enum Code {
   RELEASE_FOLDER(
       Group.RELEASES,
       "Fetched files can't be saved",
-      "The folder that `--into` names can't be written to, or its disk has too little free space."),
+      "The `--into` directory is not writable, or its disk has too little free space."),
   DEFECT(
       Group.ELSE,
       "A bug in kubegraft",
@@ -646,7 +674,7 @@ public enum Code {
     JOINING("New hosts"),
     BEFORE("Before a run"),
     STEPS("Steps"),
-    RELEASES("Releases of Kubernetes"),
+    RELEASES("Kubernetes releases"),
     ELSE("Other");
 
     private final String title;

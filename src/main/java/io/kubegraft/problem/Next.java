@@ -11,7 +11,7 @@ public record Next(List<Hint> hints) {
   public static final String NO_PROXY = "no_proxy=* NO_PROXY=*";
 
   private static final Next NONE = new Next(List.of());
-  private static final String GOES_ON = "continues from the current state";
+  private static final String GOES_ON = "resumes from the current state";
 
   public Next {
     hints = List.copyOf(hints);

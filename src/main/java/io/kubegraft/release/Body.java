@@ -48,7 +48,7 @@ final class Body implements AutoCloseable {
       heard = System.nanoTime();
       return read;
     } catch (IOException e) {
-      throw silent ? new HttpTimeoutException("nothing came for " + silence) : e;
+      throw silent ? new HttpTimeoutException("no data received for " + silence) : e;
     }
   }
 

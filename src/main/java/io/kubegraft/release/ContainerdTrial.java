@@ -45,7 +45,7 @@ public record ContainerdTrial(String config, Map<String, String> texts) {
   public <E extends Exception> List<String> losses(Dump<E> dump) throws E {
     Said whole = dump.of(relative(config), files(text -> text));
     if (!whole.ok()) {
-      return List.of("refuses " + config + ": " + whole.lastLine());
+      return List.of("rejects " + config + ": " + whole.lastLine());
     }
     List<String> losses = new ArrayList<>();
     if (UNKNOWN.matcher(whole.text()).find()) {
@@ -58,7 +58,7 @@ public record ContainerdTrial(String config, Map<String, String> texts) {
     }
     GONE.matcher(whole.text()).results().forEach(it -> losses.add("has no " + it.group()));
     if (MIRRORS_AND_FOLDER.matcher(whole.text()).find()) {
-      losses.add("takes no registry.mirrors beside registry.config_path");
+      losses.add("does not accept registry.mirrors together with registry.config_path");
     }
     return losses.stream().distinct().toList();
   }

@@ -145,7 +145,7 @@ public final class FileTrials {
     List<String> unknown = unknownFields(said);
     String error =
         new Said(false, said.text().replaceAll("To see the stack trace.*", "")).lastLine();
-    return new Answer(List.of(), unknown.isEmpty() ? List.of("says: " + error) : unknown);
+    return new Answer(List.of(), unknown.isEmpty() ? List.of("reports: " + error) : unknown);
   }
 
   public Answer containerd(StoredCompanion archive, ContainerdTrial trial) {
@@ -186,7 +186,7 @@ public final class FileTrials {
     for (Map.Entry<String, String> file : files.entrySet()) {
       Path path = folder.resolve(file.getKey()).normalize();
       if (!path.startsWith(folder)) {
-        throw new IOException(file.getKey() + " is no name of a file");
+        throw new IOException(file.getKey() + " is not a file name");
       }
       Files.createDirectories(path.getParent());
       Files.writeString(path, file.getValue());

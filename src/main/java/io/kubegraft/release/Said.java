@@ -41,7 +41,7 @@ public record Said(boolean ok, String text) {
   private static int exit(Process process) throws IOException {
     try {
       if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("it did not answer within " + SECONDS + " s");
+        throw new IOException("it did not respond within " + SECONDS + " s");
       }
       return process.exitValue();
     } catch (InterruptedException e) {
@@ -58,6 +58,7 @@ public record Said(boolean ok, String text) {
 
   /// For an answer that is neither yes nor no.
   IOException notUnderstood() {
-    return new IOException(lastLine().isEmpty() ? "it said nothing" : "it said: " + lastLine());
+    return new IOException(
+        lastLine().isEmpty() ? "it printed nothing" : "it printed: " + lastLine());
   }
 }

@@ -77,7 +77,7 @@ final class Web implements AutoCloseable {
     } catch (IOException e) {
       throw new TroubleException(new Trouble.NoAnswer(address, proxies.name(at), e));
     }
-    throw new TroubleException(new Trouble.Astray(address, at.getHost() + " and on and on"));
+    throw new TroubleException(new Trouble.Astray(address, at.getHost() + " and more redirects"));
   }
 
   /// Where a redirect leads, if it may be followed: what was asked for in secret is not fetched in
@@ -115,7 +115,7 @@ final class Web implements AutoCloseable {
       return response.get(patience.silence().toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       response.cancel(true);
-      throw new HttpTimeoutException("no answer for " + patience.silence());
+      throw new HttpTimeoutException("no response for " + patience.silence());
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException why ? why : new IOException(e.getCause());
     } catch (InterruptedException e) {

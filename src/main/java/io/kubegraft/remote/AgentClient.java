@@ -63,7 +63,7 @@ final class AgentClient implements AutoCloseable {
     }
     int length = fill(ByteBuffer.allocate(Integer.BYTES)).getInt();
     if (length <= 0 || length > LARGEST) {
-      throw new IOException("it is no ssh-agent");
+      throw new IOException("it is not an ssh-agent");
     }
     var answer = new ByteArrayBuffer(fill(ByteBuffer.allocate(length)).array());
     if (answer.getByte() != expected) {
@@ -75,7 +75,7 @@ final class AgentClient implements AutoCloseable {
   private ByteBuffer fill(ByteBuffer buffer) throws IOException {
     while (buffer.hasRemaining()) {
       if (channel.read(buffer) < 0) {
-        throw new EOFException("it has hung up");
+        throw new EOFException("it closed the connection");
       }
     }
     return buffer.flip();

@@ -45,7 +45,7 @@ record AgentKeys(
       return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       answer.cancel(false);
-      return without(agent + " does not answer");
+      return without(agent + " does not respond");
     } catch (ExecutionException e) {
       return without(agent + " can't be used (" + PlainWords.of(e) + ")");
     } catch (InterruptedException e) {

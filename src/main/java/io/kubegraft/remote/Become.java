@@ -6,15 +6,15 @@ import java.util.Locale;
 /// Says why a script never started: almost always, why we did not become root.
 final class Become {
   private static final String IN_THE_INVENTORY =
-      "if the inventory sets ansible_become_password, that one is used:"
-          + " -e ansible_become_password=… has priority over it";
+      "if the inventory sets ansible_become_password, that one is used: -e"
+          + " ansible_become_password=… overrides it";
 
   private Become() {}
 
   static RemoteException wrongPassword(Target target) {
     return target.problem(
         RemoteException.Kind.BECOME,
-        "sudo refused the password of " + target.user(),
+        "sudo rejected the password of " + target.user(),
         Next.words("use the right one with -K; " + IN_THE_INVENTORY));
   }
 
@@ -88,6 +88,6 @@ final class Become {
       next = target.byHand("sudo id").as("must print uid=0");
     }
     return target.problem(
-        RemoteException.Kind.BECOME, why + (said.isEmpty() ? "" : ". sudo says: " + said), next);
+        RemoteException.Kind.BECOME, why + (said.isEmpty() ? "" : ". sudo reports: " + said), next);
   }
 }

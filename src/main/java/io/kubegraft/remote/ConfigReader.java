@@ -89,7 +89,7 @@ final class ConfigReader {
       try (var out = process.getInputStream()) {
         text = new String(out.readAllBytes(), UTF_8);
         if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new IOException("no answer within " + PATIENCE.toSeconds() + " s");
+          throw new IOException("no response within " + PATIENCE.toSeconds() + " s");
         }
       } finally {
         process.destroyForcibly();
@@ -111,7 +111,7 @@ final class ConfigReader {
           RemoteException.Kind.UNREACHABLE,
           access.name() + ": ssh can't read its configuration: " + withoutValues(e, words),
           Next.here("ssh -G " + words.getLast())
-              .as("must end without an error; with ansible_ssh_common_args, if they are set"),
+              .as("must exit without an error; add ansible_ssh_common_args, if they are set"),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -252,7 +252,7 @@ final class Connector implements AutoCloseable {
                         && !PlainWords.isSilence(new IOException(said))
                     ? RemoteException.Kind.UNREACHABLE
                     : e.kind(),
-                e.getMessage() + ". ProxyCommand says: " + said.strip(),
+                e.getMessage() + ". ProxyCommand reports: " + said.strip(),
                 e.next(),
                 e);
       }
@@ -315,8 +315,8 @@ final class Connector implements AutoCloseable {
     }
     String why =
         switch (root) {
-          case TimeoutException _ -> "no answer within " + deadline.said();
-          case Throwable _ when deadline.passed() -> "no answer within " + deadline.said();
+          case TimeoutException _ -> "no response within " + deadline.said();
+          case Throwable _ when deadline.passed() -> "no response within " + deadline.said();
           case Throwable _ -> PlainWords.of(e);
         };
     return target.problem(

@@ -171,7 +171,7 @@ final class Exec {
         case null ->
             throw late(
                 channel.getExitStatus() != null
-                    ? " (it has ended, but a background process keeps its output open)"
+                    ? " (it has exited, but a background process keeps its output open)"
                     : "",
                 null);
         case Event.Ready() -> {

@@ -28,7 +28,7 @@ final class FileScripts {
     set -eu
     f=%s
     d=${f%%/*}
-    if [ -d "$f" ]; then echo "$f is a folder" >&2; exit 1; fi
+    if [ -d "$f" ]; then echo "$f is a directory" >&2; exit 1; fi
     mkdir -p -- "${d:-/}"
     t=$d/.kubegraft.${f##*/}
     rm -f -- "$t" "$t~"*

@@ -60,7 +60,9 @@ final class HostKeys implements ServerKeyVerifier {
     if (attempt.scan) {
       return Optional.of(
           target.problem(
-              RemoteException.Kind.HOST_KEY_UNKNOWN, "it was only to show its key", Next.none()));
+              RemoteException.Kind.HOST_KEY_UNKNOWN,
+              "the connection was only to read its key",
+              Next.none()));
     }
     Optional<RemoteException> revoked =
         RevokedKeys.refuse(target, shown).or(() -> marked(attempt, shown));
@@ -79,14 +81,13 @@ final class HostKeys implements ServerKeyVerifier {
         yield Optional.of(
             target.problem(
                 RemoteException.Kind.HOST_KEY_CHANGED,
-                "its host key has changed. It shows "
+                "its host key has changed. It presents "
                     + said(key)
                     + ", but "
                     + entry.place()
                     + " has "
                     + said(entry.key())
-                    + ". Either the machine was reinstalled, or another machine answers at"
-                    + " its address",
+                    + ". Either the machine was reinstalled, or another machine is using its address",
                 Trust.forget(target, entry)));
       }
       case KnownHosts.Verdict.Unknown(var others) -> {
@@ -117,7 +118,7 @@ final class HostKeys implements ServerKeyVerifier {
   private static RemoteException marked(Target target, HostKey key, KnownHosts.Entry entry) {
     return target.problem(
         RemoteException.Kind.HOST_KEY_CHANGED,
-        "the key it shows (" + said(key) + ") is marked @revoked at " + entry.place(),
+        "the key it presents (" + said(key) + ") is marked @revoked at " + entry.place(),
         Next.words("don't connect to this machine until it has a new key"));
   }
 
@@ -135,7 +136,7 @@ final class HostKeys implements ServerKeyVerifier {
                 .map(o -> " (" + o.place() + " has only its " + o.key().type() + " key)")
                 .orElse("")
             + (attempt.lostCertificate.get()
-                ? ". Its certificate doesn't count: it has run out, or is not for "
+                ? ". Its certificate is not accepted: it has expired, or is not for "
                     + target.check().certified()
                 : ""),
         Next.words(

@@ -36,7 +36,7 @@ final class KnownHostsCommand {
       try (var out = process.getInputStream()) {
         String text = new String(out.readAllBytes(), UTF_8);
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-          throw new IOException("it does not end");
+          throw new IOException("it does not exit");
         }
         if (process.exitValue() != 0) {
           throw new IOException("exit status " + process.exitValue());

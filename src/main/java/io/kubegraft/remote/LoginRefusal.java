@@ -49,7 +49,7 @@ final class LoginRefusal {
     }
     List<String> methods = attempt.target.methods();
     return methods.contains("password") || methods.contains("keyboard-interactive")
-        ? "not the password, because the server takes none"
+        ? "not the password, because the server accepts none"
         : "not the password, because ssh_config excludes it (PasswordAuthentication)";
   }
 

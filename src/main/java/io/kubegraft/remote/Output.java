@@ -29,7 +29,7 @@ public record Output(String script, int exit, String stdout, String stderr) {
         host
             + ": `"
             + script
-            + "` ended with exit status "
+            + "` exited with status "
             + exit
             + (tail().isEmpty() ? "" : ":\n" + tail()),
         Next.none());

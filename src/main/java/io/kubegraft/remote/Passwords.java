@@ -137,10 +137,10 @@ final class Passwords {
   static String why(Turn turn) {
     return switch (turn) {
       case YES -> "";
-      case REFUSED_THERE -> "the host has refused it before";
+      case REFUSED_THERE -> "the host has already rejected it";
       case REFUSED_ELSEWHERE ->
-          MOST + " other hosts have refused it, and one more try could lock the account";
-      case TOO_LATE -> "another host has not said in time whether it is right";
+          MOST + " other hosts have rejected it, and one more attempt could lock the account";
+      case TOO_LATE -> "another host did not confirm in time that it is correct";
     };
   }
 }

@@ -37,11 +37,11 @@ import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 /// words that ssh, curl and the kernel have for it. No class name and no library's wording gets
 /// through.
 public final class PlainWords {
-  static final String NO_ANSWER = "no answer in time";
+  static final String NO_ANSWER = "no response in time";
   static final String NO_ROUTE = "no route to host";
   private static final String NO_NETWORK = "network is unreachable";
   static final String REFUSED = "connection refused";
-  static final String CLOSED = "the connection was closed before an answer came";
+  static final String CLOSED = "the connection was closed before a response arrived";
   static final String CLOSED_HERE = "kubegraft closed the connection";
   private static final String UNKNOWN = "unknown error (KUBEGRAFT_DEBUG=1 shows it)";
 
@@ -84,10 +84,10 @@ public final class PlainWords {
 
   private static Optional<String> certificate(List<Throwable> chain) {
     if (has(chain, CertificateExpiredException.class)) {
-      return Optional.of("its certificate has expired; are the clocks right?");
+      return Optional.of("its certificate has expired; are the clocks correct?");
     }
     if (has(chain, CertificateNotYetValidException.class)) {
-      return Optional.of("its certificate is not valid yet; are the clocks right?");
+      return Optional.of("its certificate is not valid yet; are the clocks correct?");
     }
     if (has(chain, CertPathBuilderException.class)
         || has(chain, CertPathValidatorException.class)) {
@@ -135,10 +135,10 @@ public final class PlainWords {
       return Optional.of(CLOSED);
     }
     if (said(chain, "unrecognized ssl message", "plaintext connection")) {
-      return Optional.of("it answers, but not in TLS");
+      return Optional.of("it responds, but not with TLS");
     }
     if (said(chain, "certificate", "unknown_ca", "access_denied")) {
-      return Optional.of("it refused kubegraft's certificate");
+      return Optional.of("it rejected kubegraft's certificate");
     }
     return Optional.of("the TLS connection failed");
   }
@@ -160,13 +160,13 @@ public final class PlainWords {
       return Optional.empty();
     }
     if (said(chain, "unable to negotiate", "failed to negotiate")) {
-      return Optional.of("it supports none of the SSH algorithms of kubegraft");
+      return Optional.of("it supports none of kubegraft's SSH algorithms");
     }
     if (said(chain, "authentication methods", "authentication failures")) {
       return Optional.of("it refused the login");
     }
     if (said(chain, "identification", "protocol version", "banner")) {
-      return Optional.of("the program that answers there is not an SSH server");
+      return Optional.of("the service on that port is not an SSH server");
     }
     if (said(chain, "host key", "server key", "signature")) {
       return Optional.of("its host key could not be verified");
@@ -182,10 +182,10 @@ public final class PlainWords {
       return Optional.of("no space is left there");
     }
     if (said(chain, "quota exceeded")) {
-      return Optional.of("the disk quota is used up there");
+      return Optional.of("the disk quota is exceeded there");
     }
     if (said(chain, "is a directory")) {
-      return Optional.of("it is a folder");
+      return Optional.of("it is a directory");
     }
     if (said(chain, "read-only file system")) {
       return Optional.of("the file system there is read-only");
@@ -199,7 +199,7 @@ public final class PlainWords {
       return Optional.of("a file with this name already exists there");
     }
     if (has(chain, NoSuchFileException.class) || said(chain, "no such file or directory")) {
-      return Optional.of("there is no such file or folder");
+      return Optional.of("there is no such file or directory");
     }
     return Optional.empty();
   }

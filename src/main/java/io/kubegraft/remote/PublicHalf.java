@@ -113,7 +113,7 @@ final class PublicHalf {
     try {
       return new ByteArrayBuffer(blob).getRawPublicKey();
     } catch (IOException | RuntimeException e) {
-      throw new GeneralSecurityException("its kind is not supported: " + type(), e);
+      throw new GeneralSecurityException("its type is not supported: " + type(), e);
     }
   }
 

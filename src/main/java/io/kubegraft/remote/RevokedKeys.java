@@ -30,7 +30,7 @@ final class RevokedKeys {
             return Optional.of(
                 target.problem(
                     RemoteException.Kind.HOST_KEY_CHANGED,
-                    "the key it shows (%s %s) is revoked by %s (RevokedHostKeys)"
+                    "the key it presents (%s %s) is revoked by %s (RevokedHostKeys)"
                         .formatted(key.type(), key.fingerprint(), file),
                     Next.words("don't connect to this machine until it has a new key")));
           }
@@ -42,7 +42,7 @@ final class RevokedKeys {
                 "no host key is accepted, because the revoked keys in %s can't be read: %s"
                     .formatted(file, PlainWords.of(e)),
                 Next.here("ls -l " + Shell.quote(file.toString()))
-                    .as("must be readable; or take RevokedHostKeys out of ssh_config"),
+                    .as("must be readable; or remove RevokedHostKeys from ssh_config"),
                 e));
       }
     }
@@ -70,7 +70,7 @@ final class RevokedKeys {
       process.getOutputStream().close();
       if (!process.waitFor(5, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        throw new IOException("ssh-keygen does not answer");
+        throw new IOException("ssh-keygen does not respond");
       }
       return process.exitValue() != 0;
     } catch (InterruptedException e) {

@@ -96,11 +96,11 @@ public final class Script {
         _ -> {
           try (InputStream in = Script.class.getResourceAsStream(ROOT + path)) {
             if (in == null) {
-              throw new IllegalStateException(path + " is not in the program");
+              throw new IllegalStateException(path + " is not on the class path");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
           } catch (IOException e) {
-            throw new UncheckedIOException(path + " can't be read from the program", e);
+            throw new UncheckedIOException(path + " can't be read from the class path", e);
           }
         });
   }

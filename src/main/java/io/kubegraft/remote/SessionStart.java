@@ -61,7 +61,7 @@ final class SessionStart {
   /// Why nobody has been let through yet who has waited as long as this; empty if the server is no
   /// slower than others.
   Optional<RemoteException> slow(Deadline waited) {
-    return firstTry.map(_ -> problem("second connection: no answer within " + waited.said()));
+    return firstTry.map(_ -> problem("second connection: no response within " + waited.said()));
   }
 
   /// What the server did in place of answering.
@@ -77,7 +77,7 @@ final class SessionStart {
     } catch (IOException e) {
       return Optional.of(
           session.isOpen()
-              ? "no answer within " + Deadline.exactly(limit).said()
+              ? "no response within " + Deadline.exactly(limit).said()
               : "it was closed: " + PlainWords.of(e));
     } finally {
       if (!answered) {
@@ -91,11 +91,11 @@ final class SessionStart {
     return target.problem(
         RemoteException.Kind.UNREACHABLE,
         "the login was accepted, but no session started (first connection: "
-            + firstTry.orElse("no answer")
+            + firstTry.orElse("no response")
             + "; "
             + then
-            + "). A PAM module hangs at login, usually pam_systemd because systemd-logind does"
-            + " not answer. No command was run",
+            + "). A PAM module hangs at login, usually pam_systemd because systemd-logind does not"
+            + " respond. No command was run",
         target
             .byHand(target.user().equals("root") ? restart : "sudo " + restart)
             .as("this may also hang for up to two minutes; then run the same command again"));

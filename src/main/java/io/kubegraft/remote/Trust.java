@@ -51,7 +51,7 @@ final class Trust {
             .orElseThrow(() ->
                 target.problem(
                     RemoteException.Kind.HOST_KEY_UNKNOWN,
-                    "its key can't be kept, because ssh_config says UserKnownHostsFile none",
+                    "its key can't be saved, because ssh_config says UserKnownHostsFile none",
                     Next.edit(
                         "~/.ssh/config", "name a file: UserKnownHostsFile ~/.ssh/known_hosts")));
     switch (known.check(target.check().called(), key)) {

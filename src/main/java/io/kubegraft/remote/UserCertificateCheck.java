@@ -29,7 +29,7 @@ final class UserCertificateCheck {
     }
     long seconds = now.getEpochSecond();
     if (Long.compareUnsigned(seconds, certificate.getValidBefore()) >= 0) {
-      all.add("ran out on " + said(certificate.getValidBefore()));
+      all.add("expired on " + said(certificate.getValidBefore()));
     } else if (Long.compareUnsigned(seconds, certificate.getValidAfter()) < 0) {
       all.add("is not valid before " + said(certificate.getValidAfter()));
     }

@@ -33,7 +33,7 @@ final class Chart {
         "role",
         "img",
         "aria-label",
-        "how long requests waited");
+        "request latency");
     html.in(
         "div",
         () -> {

@@ -13,7 +13,7 @@ public enum Ending {
   STOPPED("stopped"),
   RUNNING("running"),
   /// Its process is gone and has not written how it ended.
-  CUT_OFF("cut off"),
+  CUT_OFF("aborted"),
   /// It ended before its first step: the plan had changed, or another run had the lock.
   NOTHING("nothing done");
 

@@ -82,7 +82,7 @@ public final class Frame {
   private static String style() {
     try (InputStream style = Frame.class.getResourceAsStream("report.css")) {
       if (style == null) {
-        throw new IllegalStateException("report.css is not in the program");
+        throw new IllegalStateException("report.css is not on the class path");
       }
       return new String(style.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

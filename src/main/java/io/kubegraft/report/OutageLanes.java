@@ -15,7 +15,7 @@ record OutageLanes(HtmlWriter html, Scale scale, JsonNode applications) {
     if (applications.isMissingNode()) {
       return;
     }
-    html.put("h3", "Outages of applications at the same time");
+    html.put("h3", "Application outages");
     Map<String, List<JsonNode>> lanes = new TreeMap<>();
     for (JsonNode outage : applications.path("outages")) {
       lanes

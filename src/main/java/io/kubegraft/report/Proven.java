@@ -25,8 +25,8 @@ final class Proven {
     if (proof.isMissingNode()) {
       html.put(
           "p",
-          "The cluster was not read, because the run did not reach its end. kubegraft status shows"
-              + " its current state.");
+          "The cluster was not read, because the run did not finish. kubegraft status shows its"
+              + " current state.");
       return;
     }
     proof
@@ -36,7 +36,7 @@ final class Proven {
     members();
     servers();
     if (proof.has("snapshot")) {
-      html.put("p", "Snapshot of etcd from before the run: " + proof.path("snapshot").asText());
+      html.put("p", "etcd snapshot from before the run: " + proof.path("snapshot").asText());
     }
   }
 

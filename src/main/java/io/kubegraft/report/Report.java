@@ -62,7 +62,7 @@ public final class Report {
     troubles.explain();
     html.put(
         "footer",
-        "Made from the files in "
+        "Generated from the files in "
             + run.folder()
             + ": plan.json, events.jsonl (everything that happened), proof.json, log.txt.",
         "class",

@@ -99,9 +99,9 @@ public final class RunsText {
       page.paragraph(
           "",
           "",
-          "It ended before its first step, and changed nothing. "
+          "It stopped before its first step, and changed nothing. "
               + RunFolder.LOG
-              + " may say more.");
+              + " may have details.");
       return;
     }
     page.gap();

@@ -72,7 +72,7 @@ final class Summary {
         switch (run.ending()) {
           case DONE, PARTIAL, FAILED, INTERRUPTED, STOPPED, NOTHING -> "Took";
           case RUNNING -> "Running for";
-          case CUT_OFF -> "Cut off after";
+          case CUT_OFF -> "Aborted after";
         },
         Times.took(run.took()));
     if (!run.plan().path("newcomers").isEmpty()) {

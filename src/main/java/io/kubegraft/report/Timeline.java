@@ -36,7 +36,7 @@ final class Timeline {
           }
           new OutageLanes(html, scale, run.proof().path("applications")).write();
           if (!run.felt().isEmpty()) {
-            html.put("h3", "Requests of clients at the same time");
+            html.put("h3", "Client requests");
             run.felt().forEach(this::felt);
             axis();
           }

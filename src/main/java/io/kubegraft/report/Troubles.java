@@ -49,7 +49,7 @@ final class Troubles {
             all.add(
                 new Trouble(
                     left.path("host").asText(),
-                    "left out of the plan",
+                    "skipped by the plan",
                     "plan",
                     left.path("what").asText(),
                     left.path("code").asText(),
@@ -82,8 +82,8 @@ final class Troubles {
     if (run.ending() == Ending.CUT_OFF) {
       html.put(
           "p",
-          "kubegraft was stopped before the run ended: it was killed, or its machine went down. The"
-              + " next apply continues from the current state of the cluster.");
+          "kubegraft was stopped before the run finished: it was killed, or its machine went"
+              + " down. The next apply resumes from the current state of the cluster.");
     }
     if (!run.atWork().isEmpty()) {
       html.put("p", run.ending() == Ending.RUNNING ? "Running now:" : "Steps that were running:");

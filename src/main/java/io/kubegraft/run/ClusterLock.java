@@ -45,7 +45,7 @@ public final class ClusterLock implements RunLock {
 
   private static final String NAMESPACE = "kube-system";
   private static final String NAME = "kubegraft";
-  private static final String TAKEN_OVER = "another run has taken over the cluster's lock: ";
+  private static final String TAKEN_OVER = "another run has taken over the cluster lock: ";
   private static final String PROCESS = "kubegraft.io/process";
   private static final System.Logger LOG = System.getLogger(ClusterLock.class.getName());
 
@@ -233,7 +233,7 @@ public final class ClusterLock implements RunLock {
         ? Optional.empty()
         : taken.or(() ->
             Optional.of(
-                "the cluster's lock could not be renewed for "
+                "the cluster lock could not be renewed for "
                     + LIFETIME.toSeconds()
                     + " s: another run may be active"));
   }
@@ -273,7 +273,7 @@ public final class ClusterLock implements RunLock {
       }
       return false;
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "the cluster's lock was not renewed", e);
+      LOG.log(System.Logger.Level.WARNING, "the cluster lock was not renewed", e);
       return false;
     } finally {
       tried = time.nanos().getAsLong();
@@ -283,7 +283,7 @@ public final class ClusterLock implements RunLock {
   private static String taken(Optional<Lease> found) {
     return found
         .map(other -> TAKEN_OVER + other.getSpec().getHolderIdentity())
-        .orElse("the cluster's lock (Lease kube-system/kubegraft) was deleted");
+        .orElse("the cluster lock (Lease kube-system/kubegraft) was deleted");
   }
 
   private boolean isOurs(Lease lease) {
@@ -314,14 +314,14 @@ public final class ClusterLock implements RunLock {
   public void close() {
     renewer.interrupt();
     synchronized (this) {
-      taken = Optional.of("the cluster's lock was given back");
+      taken = Optional.of("the cluster lock was released");
       try {
         store.get().filter(this::isOurs).ifPresent(store::delete);
       } catch (RuntimeException e) {
         // What the run did is done, and must not be hidden behind this: the Lease dies by itself.
         LOG.log(
             System.Logger.Level.WARNING,
-            "the cluster's lock could not be given back; it ends by itself within "
+            "the cluster lock could not be released; it expires within "
                 + LIFETIME.toSeconds()
                 + " s",
             e);

@@ -94,6 +94,6 @@ public final class Guard implements Consumer<Step> {
         Code.NOT_WELL,
         what.toString(),
         Next.all(troubles.stream().map(Trouble::next))
-            .then(Next.apply().as("when that is fixed: it continues from the current state")));
+            .then(Next.apply().as("when that is fixed: it resumes from the current state")));
   }
 }

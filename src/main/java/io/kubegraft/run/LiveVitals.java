@@ -40,7 +40,7 @@ public final class LiveVitals implements Guard.Vitals {
             troubles.add(
                 new Guard.Trouble(
                     "etcd is " + what,
-                    Next.kubegraft("status").as("and look at etcd's log on the member's host"))));
+                    Next.kubegraft("status").as("and check etcd's log on the member's host"))));
     if (!whole) {
       api(cluster.coordinator().name(), cluster.api().ready()).ifPresent(troubles::add);
       return troubles;
@@ -58,7 +58,7 @@ public final class LiveVitals implements Guard.Vitals {
   /// What is wrong with etcd. Workers need no more than that it serves.
   public static Optional<String> etcd(EtcdState state, boolean whole) {
     if (!whole) {
-      return QuorumRule.mayRelyOn(state).map(why -> "not well enough: " + why);
+      return QuorumRule.mayRelyOn(state).map(why -> "not healthy enough: " + why);
     }
     return state.health().isHealthy() ? Optional.empty() : Optional.of(state.health().inWords());
   }

@@ -49,7 +49,7 @@ final class NextServer implements Probed {
       AtomicInteger turn, BiFunction<Probed, Duration, Reply> request, Duration limit) {
     List<Probed> now = List.copyOf(servers);
     if (now.isEmpty()) {
-      return new Reply.Unknown("there is no server to ask");
+      return new Reply.Unknown("there is no server to query");
     }
     int first = Math.floorMod(turn.getAndIncrement(), now.size());
     List<String> failed = new ArrayList<>();

@@ -106,8 +106,8 @@ public final class RunFolder implements AutoCloseable {
                 .map(home -> home.resolve(".local").resolve("state")))
         .orElseThrow(() ->
             new UnusableException(
-                "there is no folder for the run journal: neither XDG_STATE_HOME nor"
-                    + " HOME is set, and this user has no home directory"))
+                "there is no directory for the run journal: neither XDG_STATE_HOME nor HOME is set,"
+                    + " and this user has no home directory"))
         .resolve("kubegraft")
         .resolve("runs");
   }
@@ -152,7 +152,7 @@ public final class RunFolder implements AutoCloseable {
       OWN.add(path);
       return new RunFolder(path, events, lock);
     } catch (IOException e) {
-      throw new UnusableException("the folder for this run can't be created in " + root, e);
+      throw new UnusableException("the run directory can't be created in " + root, e);
     }
   }
 
@@ -161,10 +161,10 @@ public final class RunFolder implements AutoCloseable {
   private static void lock(FileOutputStream file) {
     try {
       if (file.getChannel().tryLock() == null) {
-        LOGGER.log(System.Logger.Level.INFO, "the run's folder is locked by another process");
+        LOGGER.log(System.Logger.Level.INFO, "the run directory is locked by another process");
       }
     } catch (IOException e) {
-      LOGGER.log(System.Logger.Level.INFO, "the run's folder can't be locked", e);
+      LOGGER.log(System.Logger.Level.INFO, "the run directory can't be locked", e);
     }
   }
 

@@ -136,7 +136,7 @@ public final class Runner {
       Thread.currentThread().interrupt();
       stop();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a step ended without a result", e.getCause());
+      throw new IllegalStateException("a step finished without a result", e.getCause());
     }
     Map<String, HostEnd> ends = new LinkedHashMap<>();
     for (String host : new TreeSet<>(plan.steps().stream().map(Step::host).toList())) {
@@ -234,7 +234,8 @@ public final class Runner {
       case FAILED -> leave(handle, State.HELD_UP, before.step.id() + " failed");
       case HELD_UP -> leave(handle, State.HELD_UP, before.because);
       case SKIPPED, STOPPED -> leave(handle, before.state, before.because);
-      case WAITING, DONE -> throw new IllegalStateException(before.step.id() + " has not ended");
+      case WAITING, DONE ->
+          throw new IllegalStateException(before.step.id() + " has not terminated");
     }
   }
 

@@ -82,7 +82,7 @@ public final class TimeWindow implements Brake, Consumer<Event> {
     if (closed.isEmpty() && clock.instant().plus(needed).isAfter(end)) {
       closed =
           Optional.of(
-              "the next steps may need %d min, and would end after the time of --until"
+              "the next steps may need %d min, and would finish after the --until time"
                   .formatted(Math.max(1, Math.ceilDiv(needed.toSeconds(), 60))));
     }
     if (closed.isEmpty()) {

@@ -199,12 +199,12 @@ final class Watched {
     long now = System.nanoTime();
     return reads
         .silentFor(longer, now)
-        .map(why -> name + " has answered no read for " + longer.toSeconds() + " s: " + why)
+        .map(why -> name + " has served no read for " + longer.toSeconds() + " s: " + why)
         .or(() ->
             writes
                 .silentFor(longer, now)
-                .map(why ->
-                    name + " has answered no write for " + longer.toSeconds() + " s: " + why));
+                .map(
+                    why -> name + " has served no write for " + longer.toSeconds() + " s: " + why));
   }
 
   /// Empty as long as it has not been asked, and when it is a member no longer.

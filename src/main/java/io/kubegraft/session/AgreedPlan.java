@@ -24,7 +24,7 @@ public record AgreedPlan(PlanFile file, SavedPlan saved, String typed) {
         PlanDifference.between(saved.fingerprint(), SavedPlan.fingerprint(now));
     if (!difference.isNone()) {
       throw refused(
-          "no longer fits. Since it was saved ("
+          "is out of date. Since it was saved ("
               + saved.saved()
               + "), the cluster or the inventory"
               + " has changed:\n  "

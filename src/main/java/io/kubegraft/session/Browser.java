@@ -33,7 +33,7 @@ public final class Browser implements AutoCloseable {
       throw new InputException(
           "port " + port + " of 127.0.0.1 can't be used: " + PlainWords.of(e),
           Next.here("ss -ltnp 'sport = :" + port + "'")
-              .as("shows which program uses it; or leave the port out"));
+              .as("shows which process uses it; or omit the port"));
     }
   }
 

@@ -140,7 +140,8 @@ public final class Change {
       run.begin(target.hosts().spec(), plan, target.diagram());
       browser.show(Routes.of(run.id()), output.people());
       Target.Outcome outcome = target.run(run, plan, lock, options, operator);
-      return ended(target, run.end(outcome.proof(), outcome.reader(), lock::lost));
+      return ended(
+          target, run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost));
     }
   }
 

@@ -55,8 +55,7 @@ public final class Interruption implements AutoCloseable {
     }
     say(
         again
-            ? "Interrupted again: the current steps are stopped now. kubegraft apply continues from"
-                + " there."
+            ? "Interrupted again: the current steps are stopped now. kubegraft apply resumes from there."
             : "Interrupted: kubegraft finishes the current steps and starts no other. Press Ctrl-C"
                 + " again to stop them now.");
     happen();

@@ -39,7 +39,9 @@ final class Journal implements Consumer<Event> {
       folder.append(JsonView.line(Instant.now(), moment));
     } catch (RunFolder.UnusableException e) {
       LOG.log(
-          System.Logger.Level.WARNING, "a moment of what clients felt is not in the journal", e);
+          System.Logger.Level.WARNING,
+          "a sample of client requests is missing from the journal",
+          e);
     }
   }
 

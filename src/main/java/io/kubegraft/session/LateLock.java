@@ -109,7 +109,7 @@ final class LateLock implements RunLock {
   public Optional<String> lost() {
     return other.or(() ->
         held.filter(it -> !it.lock().held())
-            .map(_ -> "the cluster's lock was lost: another run may be active"));
+            .map(_ -> "the cluster lock was lost: another run may be active"));
   }
 
   @Override

@@ -36,7 +36,7 @@ record LiveSpec(Inventory inventory, LiveCluster cluster, Fleet fleet, int forks
     LiveRoles.Told told = LiveRoles.of(inventory, live(nodes, members), hosts -> ask(hosts, nodes));
     if (!told.meanings().isEmpty()) {
       System.err.println(
-          "Note: groups mean what their hosts are in the cluster; "
+          "Note: group roles were taken from the live cluster; "
               + String.join(", ", told.meanings()));
     }
     return told.spec();

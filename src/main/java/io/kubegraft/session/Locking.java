@@ -89,7 +89,7 @@ public final class Locking implements AutoCloseable {
     return new RefusedException(
         Code.LOCKED,
         why.getMessage() + ". Nothing was changed",
-        Next.words("wait until it has ended")
+        Next.words("wait until it has finished")
             .then(breaking.as("only if that run is dead or hangs: takes over its lock")));
   }
 }

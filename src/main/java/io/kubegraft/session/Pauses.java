@@ -23,13 +23,13 @@ record Pauses(Progress view) implements Brake {
         .ifPresent(without -> {
           throw new RefusedException(
               Code.NOT_CONFIRMED,
-              "--pause asks between versions, and "
+              "--pause prompts between versions, and "
                   + (json
-                      ? "with -o json kubegraft asks nothing"
-                      : "there is no terminal to ask at")
+                      ? "with -o json kubegraft never prompts"
+                      : "there is no terminal to prompt on")
                   + ". Nothing was changed",
               without.as(
-                  "does not pause; --check, --until or a nearer --to stop it without a question"));
+                  "does not pause; --health-check, --until or a nearer --to stop it without a prompt"));
         });
   }
 
@@ -49,7 +49,7 @@ record Pauses(Progress view) implements Brake {
     try {
       return answer.get();
     } catch (InterruptedException | ExecutionException e) {
-      throw new IllegalStateException("there was no answer", e);
+      throw new IllegalStateException("there was no reply", e);
     }
   }
 
@@ -58,7 +58,7 @@ record Pauses(Progress view) implements Brake {
     String answer;
     do {
       answer =
-          Consoles.line(console, "%nType yes to go on to " + version + ", or no to stop here: ")
+          Consoles.line(console, "%nType yes to continue to " + version + ", or no to stop here: ")
               .orElse("no")
               .strip()
               .toLowerCase(Locale.ROOT);

@@ -32,7 +32,7 @@ public record PlanFile(Path path) {
 
   private String obstacle() {
     if (Files.isDirectory(path)) {
-      return "it is a folder";
+      return "it is a directory";
     }
     if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)
         && !Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
@@ -40,7 +40,7 @@ public record PlanFile(Path path) {
     }
     Path folder = folder();
     if (!Files.isDirectory(folder)) {
-      return "there is no folder " + folder;
+      return "there is no directory " + folder;
     }
     if (!Files.isWritable(folder)) {
       return "permission denied in " + folder;
@@ -119,7 +119,7 @@ public record PlanFile(Path path) {
                 path + " is not a saved plan",
                 Next.here("kubegraft apply -i " + word()).as("if it is an inventory").then(save()));
         case DAMAGED ->
-            new InputException(path + " is damaged: some of the saved plan is missing", save());
+            new InputException(path + " is corrupt: part of the saved plan is missing", save());
         case OTHER_FORMAT ->
             new InputException(
                 path + " was saved by another version of kubegraft, in another format", save());
@@ -180,6 +180,6 @@ public record PlanFile(Path path) {
 
   /// @param why the words in the file are no command
   public InputException damaged(@Nullable String why) {
-    return new InputException(path + " is damaged: its command can't be used: " + why, save());
+    return new InputException(path + " is corrupt: its command can't be used: " + why, save());
   }
 }

@@ -160,13 +160,14 @@ public final class RecordedRun implements AutoCloseable {
   /// @param reader for whom its commands are written
   /// @param lost why the cluster's lock is no longer ours
   /// @return the exit code
-  public int end(Proof read, Operator reader, Supplier<Optional<String>> lost) {
+  public int end(Proof read, Operator reader, boolean verbose, Supplier<Optional<String>> lost) {
     Event.RunResult result = read.result();
     Proof proof = read.with(downtime);
     output.print(format ->
         switch (format) {
           case TEXT ->
-              ProofText.render(proof, Views.look(Terminal.Stream.OUT, System.getenv(), reader));
+              ProofText.render(
+                  proof, Views.look(Terminal.Stream.OUT, System.getenv(), reader), verbose);
           case JSON -> ProofText.json(proof, reader);
         });
     StoppedException.ifNotWritten(journal, result);

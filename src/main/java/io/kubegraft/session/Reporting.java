@@ -47,7 +47,7 @@ final class Reporting {
       folder.write(RunFolder.SETTING, begun.json());
       setting = Optional.of(begun);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.WARNING, "the report will have no picture of the cluster", e);
+      LOG.log(System.Logger.Level.WARNING, "the report will have no diagram of the cluster", e);
     }
   }
 

@@ -25,6 +25,9 @@ public interface RunSettings {
   /// Whether the cluster's lock may be taken over from another run.
   boolean breakLock();
 
+  /// Whether the summary of a successful run has all details.
+  boolean verbose();
+
   /// The URLs that are requested throughout the run.
   List<URI> probes();
 

@@ -42,7 +42,7 @@ public final class StageSurvey {
         : plan.with(
             new Note(
                 String.join("; ", StagedHosts.inWords(staged))
-                    + ". Programs and images are compared again; only what differs is copied"));
+                    + ". Binaries and images are compared again; only what differs is copied"));
   }
 
   /// Of these hosts, the coordinator, and those outside the cluster that answer at once.

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 public final class StoppedException extends RuntimeException {
   /// For a run that can't be kept.
   public static final Next ROOM =
-      Next.words("make that folder writable, or use another one:")
-          .then(Next.here("export XDG_STATE_HOME=/another/folder"))
+      Next.words("make that directory writable, or use another one:")
+          .then(Next.here("export XDG_STATE_HOME=/another/directory"))
           .thenApply();
 
   private static final long serialVersionUID = 1;

@@ -33,9 +33,9 @@ public record Stops(
         .map(end ->
             plan.with(
                 new Note(
-                    "nothing is begun that is expected to end after "
+                    "nothing is started that is expected to finish after "
                         + shown(end)
-                        + " (--until); the steps that are left then are for another run")))
+                        + " (--until); the remaining steps are left for another run")))
         .orElse(plan);
   }
 }

@@ -175,12 +175,12 @@ public final class CheckText {
     int mends = Fitness.mends(checked.rows()).size();
     List<String> words = new ArrayList<>();
     if (unfit > 0) {
-      words.add("not fit (" + Names.count(unfit, "reason") + ")");
+      words.add("failed (" + Names.count(unfit, "reason") + ")");
     }
     if (mends > 0) {
       words.add(Names.count(mends, "thing") + " to fix");
     }
-    return words.isEmpty() ? "fit" : String.join(", ", words);
+    return words.isEmpty() ? "ready" : String.join(", ", words);
   }
 
   private void rows(Checked checked) {
@@ -220,11 +220,11 @@ public final class CheckText {
     return Names.count(hosts.size(), "host")
         + ": "
         + fit
-        + " fit, "
+        + " ready, "
         + mendable
         + " to fix with --fix, "
         + (hosts.size() - nodes - fit - mendable)
-        + " not fit or not reachable"
+        + " failed or unreachable"
         + (nodes == 0 ? "" : ", " + nodes + " in this cluster already");
   }
 

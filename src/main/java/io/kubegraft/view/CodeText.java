@@ -46,7 +46,7 @@ public final class CodeText {
         """
         Every problem that kubegraft reports has a code. `kubegraft explain CODE` prints the text \
         below; in JSON the code is the field `code`. A code keeps its meaning in later versions. \
-        This page is generated from the program.
+        This page is generated.
         """);
     for (Code.Group group : Code.Group.values()) {
       text.append("\n## ").append(group.title()).append('\n');

@@ -43,13 +43,11 @@ final class BrowserAccess {
   Answer ask(Request request) {
     if (!request.method().equals("GET")) {
       return new Answer.Refused(
-          405,
-          "Read-only",
-          "These pages can only be read: kubegraft answers GET and nothing else.");
+          405, "Read-only", "These pages are read-only: kubegraft accepts only GET.");
     }
     if (request.headers().apply("Host").filter(BrowserAccess::isHere).isEmpty()) {
       return new Answer.Refused(
-          403, "Wrong address", "kubegraft answers only at 127.0.0.1 and localhost.");
+          403, "Wrong address", "kubegraft responds only at 127.0.0.1 and localhost.");
     }
     if (isFromElsewhere(request)) {
       return new Answer.Refused(
@@ -63,8 +61,8 @@ final class BrowserAccess {
         : new Answer.Refused(
             403,
             "No access",
-            "Open the complete address that kubegraft has printed in the terminal, with its token."
-                + " It works in one browser only. To use another browser, run kubegraft serve.");
+            "Open the full URL that kubegraft printed in the terminal, including its token. It"
+                + " works in one browser only. To use another browser, run kubegraft serve.");
   }
 
   private Answer enter(Request request) {

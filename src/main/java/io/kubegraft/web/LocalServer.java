@@ -131,7 +131,7 @@ public final class LocalServer implements AutoCloseable {
   private static String script() {
     try (InputStream script = LocalServer.class.getResourceAsStream("live.js")) {
       if (script == null) {
-        throw new IllegalStateException("live.js is not in the program");
+        throw new IllegalStateException("live.js is not on the class path");
       }
       return new String(script.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -189,9 +189,9 @@ class BackupFileTest {
       value = {
         "tar -cP --transform s,^hosts,../up, *|leads out of its folder",
         "tar -cP --transform s,^hosts,/etc, *|leads out of its folder",
-        "ln -s hosts l; tar -c *|has a link",
+        "ln -s hosts l; tar -c *|contains a link",
         "sed -i /format/s/1/2/ manifest.json; tar -c *|use a newer kubegraft",
-        "echo {} >manifest.json; tar -c *|is no backup",
+        "echo {} >manifest.json; tar -c *|is not a kubegraft backup",
         "rm etcd.db; tar -c *|it lacks",
         "echo x >>etcd.db; tar -c *|checksum is wrong"
       })
@@ -221,7 +221,7 @@ class BackupFileTest {
   void aBadSnapshotOrABadNameFromAHostLeavesNoFile() throws Exception {
     assertThatThrownBy(() -> written(KEY, new byte[100])).hasMessageContaining("wrong checksum");
     sh("tar -cPf host.tar --transform s,^,../../, etc/ca.key");
-    assertThatThrownBy(() -> written(KEY)).hasMessageContaining("leads out");
+    assertThatThrownBy(() -> written(KEY)).hasMessageContaining("path outside");
     assertThat(sh("ls -A")).doesNotContain("b.gpg");
   }
 

@@ -17,23 +17,23 @@ class CareCommandsTest {
       delimiter = '|',
       textBlock =
           """
-          backup                                               | 3 | say where the backup goes
-          backup --into pom.xml                                | 3 | is no folder
-          backup --into /not/mounted/backups                   | 3 | /not/mounted is no folder
+          backup                                               | 3 | specify where to write the backup
+          backup --into pom.xml                                | 3 | is not a writable directory
+          backup --into /not/mounted/backups                   | 3 | /not/mounted is not a writable directory
           backup --into target --keep 0                        | 3 | must be 1 or more
           backup --into target                                 | 3 | no terminal to ask
           backup --into target --password-file /dev/null       | 3 | one line of text
           backup --into target --password-file /dev/zero       | 3 | one line of text
-          backup --into target --recipient pom.xml             | 3 | no key of OpenPGP
-          backup --into target --key pom.xml                   | 3 | only opens one
-          backup --into target --verify pom.xml                | 3 | only reads a backup
-          backup --verify pom.xml --password-file pom.xml      | 4 | is no backup of kubegraft
-          restore docs                                         | 3 | is a folder
+          backup --into target --recipient pom.xml             | 3 | no OpenPGP key
+          backup --into target --key pom.xml                   | 3 | only decrypts one
+          backup --into target --verify pom.xml                | 3 | only reads an existing backup
+          backup --verify pom.xml --password-file pom.xml      | 4 | is not a kubegraft backup
+          restore docs                                         | 3 | is a directory
           restore pom.xml --yes                                | 3 | --yes
           restore pom.xml --password-file pom.xml --accept-rotated all | 3 | there is no key all
-          recover --backup pom.xml --password-file pom.xml     | 4 | is no backup of kubegraft
+          recover --backup pom.xml --password-file pom.xml     | 4 | is not a kubegraft backup
           reboot k8s-nod4                                      | 3 | matches no host
-          reboot --at-once 0                                   | 3 | must be 1 or more
+          reboot --max-unavailable 0                                   | 3 | must be 1 or more
           reboot --run patch&&/sbin/reboot                     | 3 | must not reboot
           """)
   void whatCannotWorkIsRefusedBeforeAnyHostIsContacted(

@@ -15,15 +15,15 @@ class CertsCommandTest {
           certs --expiring 999999999y                 | of at most 100y
           certs -o yaml                               | expected text, json or prometheus
           certs renew --valid-for 1h                  | at least one day
-          certs renew --add-name https://a.example.org | is no DNS name and no address
-          certs renew --add-name a.example.org:6443   | is no DNS name and no address
-          certs renew --add-name 10.0.0.300           | is no DNS name and no address
+          certs renew --add-san https://a.example.org | is not a DNS name or an IP address
+          certs renew --add-san a.example.org:6443   | is not a DNS name or an IP address
+          certs renew --add-san 10.0.0.300           | is not a DNS name or an IP address
           certs renew --out plan.json                 | needs --plan
           certs renew --extend-ca 10d                 | at least 30 days
-          certs renew --requests pom.xml              | is a file
+          certs renew --csr-dir pom.xml              | is a file
           certs rotate                                | WHAT
           certs rotate etcd                           | expected ca, etcd-ca, front-proxy-ca
-          certs -o json rotate ca                     | options belong behind `rotate`
+          certs -o json rotate ca                     | options must come after `rotate`
           certs --expiring 30d renew                  | --expiring 30d
           """)
   void whatCannotBeMeantIsRefusedBeforeAnyHostIsContacted(String typed, String answer) {

@@ -53,10 +53,10 @@ class DiagramCommandTest {
     return Stream.of(
         Arguments.of("-o gif", "is gif; it must be text, svg, png, html or mermaid"),
         Arguments.of("-o cluster.svg", "For a file: --file cluster.svg"),
-        Arguments.of("--file x.jpg", "there is no format jpg; the name must end with .txt, .svg"),
+        Arguments.of("--file x.jpg", "unknown format jpg; the extension must be .txt, .svg"),
         Arguments.of("--plan --file x.jpg", "kubegraft diagram --plan --file x.svg -i "),
-        Arguments.of("--file nowhere/cluster.svg", "there is no folder"),
-        Arguments.of("--file .", "it is a folder"));
+        Arguments.of("--file nowhere/cluster.svg", "there is no directory"),
+        Arguments.of("--file .", "it is a directory"));
   }
 
   @ParameterizedTest

@@ -94,7 +94,7 @@ class FetchCommandTest {
     assertThat(with.out())
         .contains(
             "etcd v3.6.16 for amd64 was there",
-            "containerd v2.3.8 (static) for amd64 is not on the site");
+            "containerd v2.3.8 (static) for amd64 is not available");
   }
 
   @ParameterizedTest
@@ -121,7 +121,7 @@ class FetchCommandTest {
     Cli ran = fetch("1.37");
 
     assertThat(ran.exit()).isEqualTo(ExitCode.OK);
-    assertThat(ran.out()).contains("nothing was downloaded, all was there");
+    assertThat(ran.out()).contains("nothing was downloaded, all files were present");
     assertThat(server.downloads()).isEmpty();
   }
 
@@ -152,7 +152,7 @@ class FetchCommandTest {
             server.url() + KUBELET + ": HTTP status 404",
             "kubegraft fetch 1.36 1.37 --into "
                 + folder
-                + " --keep all # takes it from the official sites");
+                + " --keep all # downloads it from the official sites");
   }
 
   @Test
@@ -173,8 +173,8 @@ class FetchCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "latest, `latest` is no released version of Kubernetes",
-    "1.37.0-rc.1, `1.37.0-rc.1` is no released version of Kubernetes",
+    "latest, `latest` is not a released Kubernetes version",
+    "1.37.0-rc.1, `1.37.0-rc.1` is not a released Kubernetes version",
     "1.29, 1.29 is too old: kubegraft fetches 1.30 and newer",
     "v1.29.15, v1.29.15 is too old: kubegraft fetches 1.30 and newer",
   })
@@ -227,7 +227,7 @@ class FetchCommandTest {
     assertThat(byProxy.complaint())
         .contains(
             server.url() + "/release/stable-1.37.txt",
-            "through the proxy 127.0.0.1:" + closed + " of the environment: connection refused");
+            "through the proxy 127.0.0.1:" + closed + " from the environment: connection refused");
     assertThat(byProxy.err()).doesNotContain("hunter2");
   }
 
@@ -311,7 +311,7 @@ class FetchCommandTest {
       assertThat(second.exit()).isEqualTo(ExitCode.FAILED);
       assertThat(second.complaint()).contains("kubelet is being fetched by another kubegraft");
       assertThat(first.await()).isEqualTo(ExitCode.INTERRUPTED);
-      assertThat(first.said()).contains("Interrupted: the same command continues");
+      assertThat(first.said()).contains("Interrupted: the same command resumes");
     }
 
     assertThat(fetch("1.37").exit()).isEqualTo(ExitCode.OK);

@@ -33,7 +33,7 @@ class FetchTroublesTest {
             http://127.0.0.1/a: connection refused
             http://127.0.0.1/b: HTTP status 404 (not found)
             http://127.0.0.1/d: HTTP status 404 (not found)
-            2 other files did not come either\
+            2 other files could not be downloaded either\
             """);
   }
 

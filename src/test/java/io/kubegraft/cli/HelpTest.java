@@ -98,6 +98,19 @@ class HelpTest {
   }
 
   @Test
+  void theHelpListsEveryCommandOnOneLineUnderAHeading() {
+    String help = Cli.run("--help").out();
+
+    assertThat(help)
+        .containsSubsequence("Add and remove nodes:", "  apply ", "Inspect:", "  status ");
+    assertThat(commands().filter(command -> command.parent() != null))
+        .allSatisfy(command ->
+            assertThat(help.lines().filter(line -> line.startsWith("  " + command.name() + " ")))
+                .singleElement()
+                .matches(line -> line.length() <= 80 && line.endsWith("."), "is one short line"));
+  }
+
+  @Test
   void theProgramTellsOfEveryExitCodeThatThereIs() throws IllegalAccessException {
     for (Field code : ExitCode.class.getDeclaredFields()) {
       if (code.getType() == int.class) {

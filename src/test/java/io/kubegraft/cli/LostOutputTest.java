@@ -28,7 +28,7 @@ class LostOutputTest {
     try (OwnProgram program = explain("\"$0\" \"$@\" >/dev/full")) {
       assertThat(program.await()).isEqualTo(ExitCode.UNEXPECTED);
       assertThat(program.said())
-          .contains("the output is not complete", "no space is left there", "Next: df -h");
+          .contains("the output is incomplete", "no space is left there", "Next: df -h");
     }
   }
 

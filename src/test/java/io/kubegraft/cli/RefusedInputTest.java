@@ -97,7 +97,7 @@ class RefusedInputTest {
     Cli ran = run("upgrade", "--to", "1.37", "--pause", "--yes", "-o", "json");
 
     assertThat(ran.exit()).as(ran.err()).isEqualTo(ExitCode.REFUSED);
-    assertThat(ran.complaint()).contains("--pause asks", "kubegraft upgrade --to 1.37 -i ");
+    assertThat(ran.complaint()).contains("--pause prompts", "kubegraft upgrade --to 1.37 -i ");
     assertThat(door.knocks()).isZero();
   }
 

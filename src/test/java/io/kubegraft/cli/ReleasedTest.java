@@ -2,6 +2,8 @@ package io.kubegraft.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.cli.login.SshArguments;
+import io.kubegraft.cli.option.CommandLineText;
 import io.kubegraft.report.Report;
 import io.kubegraft.run.PastTimes;
 import io.kubegraft.run.RunFolder;
@@ -17,8 +19,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
 
 /// What was written by and for an earlier release keeps working. The files were written by that
 /// release on the lab; `ReleasedIT` holds today's JSON against them.
@@ -29,19 +35,23 @@ class ReleasedTest {
   @TempDir Path state;
 
   /// commands.md is that release's own page, without the descriptions.
-  @Test
-  void everyCommandHasTheOptionsAndExitCodesThatItHad() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"6f2b0b83", "0d80f4eb"})
+  void everyCommandHasTheOptionsAndExitCodesThatItHad(String release) throws IOException {
     CommandLine command = Main.commandLine();
-    for (String line : Files.readAllLines(FILES.resolve("commands.md"))) {
+    for (String line : Files.readAllLines(FILES.resolveSibling(release).resolve("commands.md"))) {
       if (line.startsWith("## ")) {
         command = Main.commandLine();
         for (String name : Stream.of(line.split(" ")).skip(2).toList()) {
           command = Objects.requireNonNull(command.getSubcommands().get(name), line);
         }
+      } else if (line.startsWith("kubegraft ")) {
+        List<String> words = SshArguments.split(line.replaceFirst(" >.*", ""));
+        Main.commandLine().parseArgs(words.stream().skip(1).toArray(String[]::new));
       } else if (line.contains("`")) {
         for (MatchResult old : OPTION.matcher(line).results().toList()) {
-          OptionSpec option = command.getCommandSpec().optionsMap().get(old.group(1));
-          assertThat(option)
+          CommandSpec spec = command.getCommandSpec();
+          assertThat(spec.optionsMap().get(RenamedOptions.current(old.group(1))))
               .as("%s %s", command.getCommandName(), old.group(1))
               .isNotNull()
               .matches(
@@ -54,6 +64,22 @@ class ReleasedTest {
             .containsKey(line.substring(2));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "apply --skip-trial, apply --skip-smoke-test",
+    "reboot --at-once=3 --check true, reboot --max-unavailable 3 --health-check true",
+    "reboot --run --at-once, reboot --run --at-once",
+    "upgrade --to 1.36 --programs dir, upgrade --to 1.36 --artifacts dir",
+    "certs rotate ca --back, certs rotate ca --rollback",
+    "certs renew --requests dir --add-name a.example, certs renew --csr-dir dir --add-san a.example"
+  })
+  void anOldOptionNameMeansTheCurrentOne(String typed, String meant) {
+    ParseResult parsed = Main.commandLine().parseArgs(typed.split(" "));
+
+    assertThat(CommandLineText.words(CommandLineText.last(parsed), _ -> true))
+        .containsExactly(meant.split(" "));
   }
 
   @Test

@@ -77,7 +77,7 @@ class RunsCommandTest {
   @Test
   void theNewestRunComesFirstWithHowItEnded() throws Exception {
     assertThat(said(ExitCode.OK))
-        .containsPattern(CUT + " .* cut off .* add 1 worker: k8s-node6 " + DONE + " .* done ");
+        .containsPattern(CUT + " .* aborted .* add 1 worker: k8s-node6 " + DONE + " .* done ");
 
     JsonNode json = new ObjectMapper().readTree(said(ExitCode.OK, "-o", "json")).path("runs");
     assertThat(json.path(0).path("run").asText()).isEqualTo(CUT);
@@ -100,7 +100,7 @@ class RunsCommandTest {
     assertThat(said(ExitCode.BAD_INPUT, "show", "cccc"))
         .contains("there is no run cccc in " + runs, "Next: kubegraft runs");
     assertThat(said(ExitCode.BAD_INPUT, "open", "2026"))
-        .contains("2026 may mean 2 runs: " + CUT + ", " + DONE, "Next: kubegraft runs");
+        .contains("2026 matches 2 runs: " + CUT + ", " + DONE, "Next: kubegraft runs");
   }
 
   @Test
@@ -108,7 +108,7 @@ class RunsCommandTest {
     Path page = runs.resolve(CUT).resolve(RunFolder.REPORT);
 
     assertThat(said(ExitCode.OK, "open", CUT)).contains(page.toString(), "No desktop here", "scp ");
-    assertThat(page).content().contains("cut off");
+    assertThat(page).content().contains("aborted");
   }
 
   @Test

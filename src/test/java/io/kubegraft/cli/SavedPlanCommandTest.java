@@ -106,7 +106,7 @@ class SavedPlanCommandTest {
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() / 2));
 
-    refused(Cli.run("apply", file.toString()), "is damaged", "--out " + file);
+    refused(Cli.run("apply", file.toString()), "is corrupt", "--out " + file);
   }
 
   @Test

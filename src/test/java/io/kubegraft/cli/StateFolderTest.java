@@ -136,7 +136,7 @@ class StateFolderTest {
 
     assertThat(runs.await()).as(runs.said()).isEqualTo(ExitCode.REFUSED);
     assertThat(runs.said())
-        .contains("20260301-100000 can't be read: it is a folder", "check who may read")
+        .contains("20260301-100000 can't be read: it is a directory", "check the permissions of")
         .doesNotContain("apply", "Exception");
   }
 

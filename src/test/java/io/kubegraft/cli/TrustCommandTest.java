@@ -29,6 +29,6 @@ class TrustCommandTest {
 
     assertThat(trust.exit()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(trust.complaint())
-        .contains("/nowhere/id.pub can't be read: there is no such file or folder");
+        .contains("/nowhere/id.pub can't be read: there is no such file or directory");
   }
 }

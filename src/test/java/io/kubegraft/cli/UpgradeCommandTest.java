@@ -19,7 +19,7 @@ class UpgradeCommandTest {
   private final PlanningCommand command =
       CommandParsing.parse(
           List.of(
-              ("upgrade --to 1.37 --programs releases --until 2999-01-31T06:00+01:00 --pause -l kube_node "
+              ("upgrade --to 1.37 --artifacts releases --until 2999-01-31T06:00+01:00 --pause -l kube_node "
                       + INVENTORY)
                   .split(" ")),
           List.of());
@@ -34,7 +34,7 @@ class UpgradeCommandTest {
   void theCommandThatContinuesNamesThePatchReleaseAndNotTheWindowThatHasClosed() {
     assertThat(stops.goesOn().apply(plan).inWords(command.operator()))
         .startsWith(
-            "kubegraft upgrade --programs releases --pause --to 1.37.2 --limit 'kube_node' "
+            "kubegraft upgrade --artifacts releases --pause --to 1.37.2 --limit 'kube_node' "
                 + INVENTORY);
   }
 

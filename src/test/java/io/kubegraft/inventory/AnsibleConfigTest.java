@@ -67,7 +67,7 @@ final class AnsibleConfigTest {
     assertThat(config.notes())
         .containsExactly(
             folder.resolve("ansible.cfg")
-                + " is ignored, as by Ansible: every user can write to its folder",
+                + " is ignored, as Ansible does: its directory is world-writable",
             "read from " + home.resolve(".ansible.cfg") + ": remote_user=home");
   }
 
@@ -161,7 +161,7 @@ final class AnsibleConfigTest {
     Path file = Files.writeString(folder.resolve("ansible.cfg"), "[defaults]\nword\n");
     assertThatThrownBy(() -> read(Map.of()))
         .isInstanceOf(InventoryException.class)
-        .hasMessageStartingWith(file + ":2: Is not a setting");
+        .hasMessageStartingWith(file + ":2: Is not an ansible.cfg setting");
 
     Files.writeString(file, "[privilege_escalation]\nbecome = perhaps\n");
     AnsibleConfig config = read(Map.of());

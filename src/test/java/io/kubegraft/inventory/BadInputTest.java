@@ -211,12 +211,12 @@ final class BadInputTest {
         "[a:children]\nb\n[b:children]\nc\n[c:children]\na\n",
         6,
         "a > b > c > a",
-        "Take a out of [c:children]");
+        "Remove a from [c:children]");
   }
 
   @Test
   void aGroupThatContainsItself() throws IOException {
-    assertRefused("h.ini", "[a:children]\na\n", 2, "can't contain itself", "Take a out");
+    assertRefused("h.ini", "[a:children]\na\n", 2, "can't contain itself", "Remove a from");
   }
 
   @Test
@@ -226,7 +226,7 @@ final class BadInputTest {
         "a:\n  children:\n    b:\n      children:\n        a:\n",
         3,
         "b > a > b",
-        "Take b out of [a:children]");
+        "Remove b from [a:children]");
   }
 
   @Test
@@ -276,11 +276,11 @@ final class BadInputTest {
   void whatCameAlongFromAChatATableOrAWebPage() throws IOException {
     String group = "[kube_control_plane]\n";
     assertRefused("a.ini", "```ini\n" + group + "n1\n```\n", 1, "Bad host name ```ini", "");
-    assertRefused("b.ini", group + "\"n1 ip=192.0.2.1\"\n", 2, "A spreadsheet has saved", "quotes");
-    assertRefused("c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "A spreadsheet has saved", "blanks");
+    assertRefused("b.ini", group + "\"n1 ip=192.0.2.1\"\n", 2, "This file was saved", "quotes");
+    assertRefused("c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "This file was saved", "with spaces");
     assertRefused(
-        "d.ini", group + "n1 ansible_host=http://192.0.2.1/\n", 2, "is no address", "alone");
-    assertRefused("e.yml", "```yaml\nall:\n```\n", 1, "came along from a chat", "Delete it");
+        "d.ini", group + "n1 ansible_host=http://192.0.2.1/\n", 2, "is not an address", "alone");
+    assertRefused("e.yml", "```yaml\nall:\n```\n", 1, "was pasted from a chat", "Delete it");
     assertRefused("f.yml", "all:\n  hosts: {n1: }\n\u001A", 3, "U+001A", "Delete it");
   }
 
@@ -296,7 +296,7 @@ final class BadInputTest {
         "h.ini",
         "[kube_control_plane]\nn1\n[all:vars]\nansible_host=192.0.2.1 # first\n",
         4,
-        "has a comment behind it",
+        "is followed by a comment",
         "on a line of its own");
   }
 
@@ -374,7 +374,7 @@ final class BadInputTest {
         "h.yml", "all:\n  hosts:\n    - n1\n", 2, "must be a dictionary, not a list", "dash");
     assertRefused(
         "h.yml", "all:\n  hosts:\n    n1: 10.0.0.1\n", 3, "dictionary of variables", "indented");
-    assertRefused("h.yml", "all:\n  hosts:\n    5: {}\n", 3, "must be a text", "\"5\":");
+    assertRefused("h.yml", "all:\n  hosts:\n    5: {}\n", 3, "must be a string", "\"5\":");
     assertRefused("h.yml", "all:\n  vars:\n    a: !foo b\n", 3, "Tag !foo", "plain value");
     assertRefused("h.yml", "all: &a\n  vars:\n    x: *a\n", 1, "alias", "Write");
     assertRefused("h.yml", "all:\n  vars: {? [a] : b}\n", 2, "A key must be", "key: value");
@@ -489,14 +489,14 @@ final class BadInputTest {
         "[all]\nn1\n[kube_control_plane]\nn1\n[cluster:children]\nall\n",
         6,
         "Group cluster can't contain all: that makes a loop: all > cluster > all",
-        "Take all out of [cluster:children]");
+        "Remove all from [cluster:children]");
     assertRefused(
         "h.yml",
         "top:\n  children:\n    middle:\n      children:\n        all:\n",
         5,
         "a loop: all > middle > all",
-        "Take all out");
-    assertRefused("h.yml", "all:\n  children:\n    all:\n", 3, "a loop: all > all", "Take all out");
+        "Remove all from");
+    assertRefused("h.yml", "all:\n  children:\n    all:\n", 3, "a loop: all > all", "Remove all from");
   }
 
   @Test
@@ -626,13 +626,13 @@ k8s-nod6
         "h.ini",
         "[kube_control_plane]\nNode_1\n",
         2,
-        "Node_1 can't be a Kubernetes node's name",
+        "Node_1 is not a valid node name",
         "kube_override_hostname=node-1");
     assertRefused(
         "h.ini",
         "[kube_control_plane]\nn1\nn2 kube_override_hostname=N2\n",
         3,
-        "N2 can't be",
+        "N2 is not a valid",
         "kube_override_hostname=n2");
   }
 

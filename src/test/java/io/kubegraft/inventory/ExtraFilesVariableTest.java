@@ -34,12 +34,12 @@ final class ExtraFilesVariableTest {
   @ParameterizedTest
   @CsvSource({
     "/etc/x, must be a list",
-    "[etc/x], is not a full path",
-    "[{src: /etc/x}], is not a full path",
-    "[null], is not a full path",
-    "[/], whole folder of the system",
-    "[/etc/.], whole folder of the system",
-    "[/opt/../etc], has .. in it",
+    "[etc/x], is not an absolute path",
+    "[{src: /etc/x}], is not an absolute path",
+    "[null], is not an absolute path",
+    "[/], whole system directory",
+    "[/etc/.], whole system directory",
+    "[/opt/../etc], contains ..",
     "[/etc/*.conf], is a pattern",
     "[\"/etc/a\\eb\"], U+001B"
   })

@@ -106,7 +106,8 @@ final class InventoryTest {
     assertThatThrownBy(() -> inventory.bool("h", "text"))
         .hasMessageContaining("true or false, not maybe");
     assertThatThrownBy(() -> inventory.integer("h", "text")).hasMessageContaining("a whole number");
-    assertThatThrownBy(() -> inventory.string("h", "l")).hasMessageContaining("a text, not a list");
+    assertThatThrownBy(() -> inventory.string("h", "l"))
+        .hasMessageContaining("a string, not a list");
     assertThatThrownBy(() -> inventory.map("h", "l"))
         .hasMessageContaining("a dictionary, not a list");
     assertThatThrownBy(() -> inventory.list("h", "n")).hasMessageContaining("a list, not 5");
@@ -141,7 +142,7 @@ final class InventoryTest {
     assertThat(ini("[all]\nn1 ip=10.0.0.1\nn2\nn1 ip=10.0.0.2\n").warnings())
         .singleElement()
         .asString()
-        .contains(":4: ip of n1 is another than in line 2");
+        .contains(":4: ip of n1 differs from line 2");
     assertThat(ini("[all]\nn1 ip=10.0.0.1\n[etcd]\nn1 ip=10.0.0.1\n").warnings()).isEmpty();
   }
 

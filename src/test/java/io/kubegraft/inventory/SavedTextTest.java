@@ -223,7 +223,7 @@ final class SavedTextTest {
     Files.write(file, added, java.nio.file.StandardOpenOption.APPEND);
 
     assertThatThrownBy(() -> read(file))
-        .hasMessageStartingWith(file + ":8: From here on the file has another encoding");
+        .hasMessageStartingWith(file + ":8: The file's encoding changes");
   }
 
   @Test
@@ -254,6 +254,6 @@ final class SavedTextTest {
   void whatASpreadsheetHasSavedIsRefusedWithThatCause(String text) throws IOException {
     Path file = save("hosts.ini", text, "UTF-8");
 
-    assertThatThrownBy(() -> read(file)).hasMessageContaining("A spreadsheet has saved");
+    assertThatThrownBy(() -> read(file)).hasMessageContaining("This file was saved");
   }
 }

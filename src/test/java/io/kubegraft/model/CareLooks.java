@@ -110,7 +110,7 @@ final class CareLooks {
             .filter(_ -> host.etcdRuns && cluster.hasQuorum())
             .map(member -> member.peerUrl)
             .toList(),
-        Optional.of("its data are lost").filter(_ -> !host.etcdData),
+        Optional.of("its data is lost").filter(_ -> !host.etcdData),
         host.rebuilt,
         host.restore);
   }

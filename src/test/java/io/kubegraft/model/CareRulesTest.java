@@ -98,7 +98,7 @@ class CareRulesTest {
   void nearTheQuotaThePlansSayThatTheStoreCanGrow() {
     cluster.storeBytes = 1_900_000_000;
     assertThat(notes(backup())).contains("kubegraft defrag");
-    assertThat(notes(defrag(cluster, care))).contains("can raise the alarm");
+    assertThat(notes(defrag(cluster, care))).contains("can raise the NOSPACE alarm");
   }
 
   @Test
@@ -143,7 +143,7 @@ class CareRulesTest {
   @Test
   void aBackupOfAnotherClusterIsRefused() {
     Stream.of(Rotated.values()).forEach(key -> rotate(key, "other"));
-    assertRefused(restore(), "is of another cluster");
+    assertRefused(restore(), "is from another cluster");
   }
 
   @Test
@@ -159,7 +159,7 @@ class CareRulesTest {
   @Test
   void aRestoreNeedsEveryMemberAndAToolThatRaisesTheRevision() {
     care.bumps = false;
-    assertRefused(restore(), "raise the revision");
+    assertRefused(restore(), "bump the revision");
     second.on = false;
     assertRefused(restore(), "cp-1: no route");
     cluster.machines.remove("cp-1");
@@ -175,7 +175,7 @@ class CareRulesTest {
             "masterleases/c",
             "masterleases/d",
             "configmaps/kube-system/" + Rotation.configMap(Rotated.ETCD_CA));
-    assertRefused(restore(), "4 API servers run");
+    assertRefused(restore(), "4 API servers are running");
     assertRefused(restore(), "is being rotated");
   }
 
@@ -208,7 +208,7 @@ class CareRulesTest {
             "return:\nnamespaces: shop\nwidgets.example.org: shop/one\n",
             "earlier content:\nsecrets: a/b\n",
             "pods are stopped: w-0, w-1",
-            "their pod range: old")
+            "their pod CIDR: old")
         .doesNotContain("events");
     assertThat(((BackupAction.Stage) Plans.action(plan, "restore-stage/cp-0")).kept())
         .containsExactly("/registry/minions/w-0", "/registry/minions/w-1", "/registry/minions/old");
@@ -220,7 +220,7 @@ class CareRulesTest {
     cluster.members.forEach(member -> member.host.etcdRuns = false);
     assertThat(hosts(restore(), "etcd-swap")).hasSize(3);
     assertThat(hosts(restore(), "backup")).isEmpty();
-    assertThat(notes(restore())).contains("neither be compared nor saved");
+    assertThat(notes(restore())).contains("neither compared nor backed up");
   }
 
   @Test
@@ -335,7 +335,7 @@ class CareRulesTest {
     cluster.machine("cp-2").history = "odd";
     assertRefused(rebuild(), "differ among themselves");
     cluster.machine("cp-2").etcdRuns = false;
-    assertRefused(rebuild(), "is not built anew");
+    assertRefused(rebuild(), "is not rebuilt");
   }
 
   @Test
@@ -425,7 +425,7 @@ class CareRulesTest {
     assertThat(plan.leftOut())
         .extracting(LeftOut::what)
         .containsExactly(
-            "the API is away while it reboots: it is the only control plane",
+            "the API is unavailable while it reboots: it is the only control plane",
             "a reboot is not safe:  swap",
             "kubegraft itself runs on it");
     assertThat(hosts(plan, "reboot")).containsExactly("w-2");
@@ -445,7 +445,7 @@ class CareRulesTest {
 
     assertThat(plan.leftOut()).extracting(LeftOut::host).containsExactly(first.name);
     assertThat(plan.leftOut().getFirst().what())
-        .contains("leads only to " + first.name, "--local-proxy");
+        .contains("points only to " + first.name, "--local-proxy");
   }
 
   @Test
@@ -502,6 +502,6 @@ class CareRulesTest {
   @Test
   void noHostRebootsUnderACommandThatStillRuns() {
     second.busy = true;
-    assertRefused(reboot(), "still runs");
+    assertRefused(reboot(), "still running");
   }
 }

@@ -485,7 +485,7 @@ final class Effects {
               if (host.manifests
                   ? !cluster.serves(host)
                   : cluster.machines(cluster::serves).isEmpty()) {
-                throw failure("no API server answers");
+                throw failure("no API server responds");
               }
               one.replaces = Optional.empty();
             });

@@ -245,7 +245,7 @@ final class ModelRun implements Guard.Vitals {
   private void reach(List<String> hosts) {
     if (hosts.stream().anyMatch(name -> !cluster.machine(name).on)
         || coordinator.filter(host -> !cluster.serves(host)).isPresent()) {
-      throw Effects.failure("a host or the API does not answer");
+      throw Effects.failure("a host or the API does not respond");
     }
   }
 

@@ -170,7 +170,7 @@ class ModelTest {
 
   private static Planned accepted(Task task) {
     Planned planned =
-        task.planner().get().orElseThrow(() -> new AssertionError("no API server answers"));
+        task.planner().get().orElseThrow(() -> new AssertionError("no API server responds"));
     assertThat(planned.plan().refusals())
         .extracting(Refusal::what)
         .as("what our own run began is refused")

@@ -164,7 +164,7 @@ class CoordinatorSearchTest {
     assertThat(outage.through()).hasValue("k8s-node1");
     assertThat(seen(outage, "k8s-node1"))
         .isEqualTo(
-            new Outage.Seen(Health.healthy(), Optional.of(new Health.Unknown("no answer yet"))));
+            new Outage.Seen(Health.healthy(), Optional.of(new Health.Unknown("no response yet"))));
     for (String off : List.of("k8s-node2", "k8s-node3")) {
       assertThat(seen(outage, off).login())
           .isInstanceOfSatisfying(
@@ -240,7 +240,7 @@ class CoordinatorSearchTest {
             .outage();
 
     assertThat(seen(outage, "k8s-node1").login())
-        .isEqualTo(new Health.Unknown("no answer yet; it may be slow"));
+        .isEqualTo(new Health.Unknown("no response yet; it may be slow"));
   }
 
   private LiveCluster connect(List<String> controlPlanes, List<String> etcdHosts) {

@@ -44,7 +44,7 @@ class ServerProbesTest {
               assertThat(shown.sans()).containsExactlyInAnyOrder("127.0.0.1", "localhost"));
       server.ready = false;
       assertThat(probes.api("127.0.0.1", server.port()).ready(LIMIT))
-          .isEqualTo(new Health.Unhealthy("/readyz answers 500 [-]etcd failed"));
+          .isEqualTo(new Health.Unhealthy("/readyz returns 500 [-]etcd failed"));
     }
   }
 

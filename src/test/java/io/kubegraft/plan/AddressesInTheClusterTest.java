@@ -193,7 +193,7 @@ class AddressesInTheClusterTest {
 
     assertThat(plan.leftOut())
         .extracting(LeftOut::what)
-        .allSatisfy(what -> assertThat(what).contains("a network of their own", "10.9.0.11"))
+        .allSatisfy(what -> assertThat(what).contains("a separate peer network ", "10.9.0.11"))
         .hasSize(2);
   }
 }

@@ -261,7 +261,7 @@ class ApiFrontsTest {
                           address, Optional.of("both"), List.of(address), peers, Optional.empty()))
                   .toList());
       if (peers.isPresent()) {
-        Plans.assertRefused(plan(), "several instances");
+        Plans.assertRefused(plan(), "several unicast instances");
       } else {
         assertThat(((ShareAddress) action(plan(), "share-address/k8s-node2")).addresses())
             .containsExactly(ADDRESS, "fd00::10");
@@ -343,7 +343,7 @@ class ApiFrontsTest {
         .containsExactly("haproxy");
     assertThat(action(plan, "packages/k8s-node2"))
         .isEqualTo(new Action.InstallPackages(Map.of("haproxy", "")));
-    assertThat(plan.notes().toString()).contains("load balancer", "it is left alone");
+    assertThat(plan.notes().toString()).contains("load balancer", "it is left unchanged");
   }
 
   @Test
@@ -367,7 +367,7 @@ class ApiFrontsTest {
       it.parts = Set.of("keepalived");
       it.servers = List.of();
     });
-    assertThat(plan().notes().toString()).contains("listens at the endpoint's port on k8s-node1");
+    assertThat(plan().notes().toString()).contains("listens on the endpoint's port on k8s-node1");
 
     first(it -> it.realServers = servers(1));
     assertThat(plan().notes().toString()).contains("real_server");
@@ -380,7 +380,7 @@ class ApiFrontsTest {
               it.singledOut = servers(1);
             }));
     assertThat(without("k8s-node1", false, Map.of("k8s-node2", stays)).notes().toString())
-        .contains("First take those of the leaving hosts out", "to a leaving host alone");
+        .contains("First remove those of the departing hosts", "with only a departing host in it");
   }
 
   private static ApiFront unclear(String... about) {
@@ -396,10 +396,10 @@ class ApiFrontsTest {
     assertThat(plan().refusals()).isEmpty();
 
     cluster.front("k8s-node1", unclear("10.200.70.11:6443"));
-    Plans.assertRefused(plan(), "k8s-node1: /etc/x.conf:7 is not understood");
+    Plans.assertRefused(plan(), "k8s-node1: /etc/x.conf:7 can't be interpreted");
     Plans.assertRefused(
         without("k8s-node1", false, Map.of("k8s-node2", files(unclear()))),
-        "k8s-node2: /etc/x.conf:7 is not understood");
+        "k8s-node2: /etc/x.conf:7 can't be interpreted");
   }
 
   private static ApiFront withCondition(Vrrp instance, String about) {
@@ -421,7 +421,7 @@ class ApiFrontsTest {
     assertThat(plan().refusals()).isEmpty();
 
     cluster.front("k8s-node1", conditional);
-    Plans.assertRefused(plan(), "is not understood");
+    Plans.assertRefused(plan(), "can't be interpreted");
 
     assertThat(withoutTheFirst(conditional).steps())
         .extracting(Step::id)
@@ -432,13 +432,13 @@ class ApiFrontsTest {
   void nobodyLeavesWhereAConditionMayBeAboutPeers() {
     Plans.assertRefused(
         withoutTheFirst(withCondition(unicast(ADDRESS, "10.200.70.12"), ADDRESS)),
-        "is not understood");
+        "can't be interpreted");
   }
 
   @Test
   void nobodyLeavesWhereTheApisAddressIsInAVariable() {
     Plans.assertRefused(
-        withoutTheFirst(withCondition(multicast("api", "$VIP"), ADDRESS)), "is not understood");
+        withoutTheFirst(withCondition(multicast("api", "$VIP"), ADDRESS)), "can't be interpreted");
   }
 
   @Test
@@ -452,7 +452,7 @@ class ApiFrontsTest {
         .extracting(Step::id)
         .contains("haproxy/k8s-node3")
         .doesNotContain("haproxy/k8s-node2");
-    assertThat(plan.notes().toString()).contains("/etc/x.conf:7", "by hand");
+    assertThat(plan.notes().toString()).contains("/etc/x.conf:7", "manually");
   }
 
   @Test
@@ -482,7 +482,7 @@ class ApiFrontsTest {
     cluster.controlPlanes.remove("k8s-node2");
 
     assertThat(plan().refusals().getFirst().what())
-        .contains("k8s-node2 was not looked at", "could take the address as well");
+        .contains("k8s-node2 was not inspected", "could also claim the address");
   }
 
   @Test
@@ -515,7 +515,8 @@ class ApiFrontsTest {
 
     Plan plan = without("k8s-node1", false, Map.of("k8s-node2", plain, "k8s-node3", plain));
 
-    assertThat(plan.refusals().toString()).contains("k8s-node1 has the API's address " + ADDRESS);
+    assertThat(plan.refusals().toString())
+        .contains("k8s-node1 holds the API's virtual IP " + ADDRESS);
   }
 
   private void kubeVip(String address, Map<String, String> nodes) {
@@ -564,10 +565,10 @@ class ApiFrontsTest {
     cluster.seen("k8s-node1", 11, facts -> facts.addresses = Set.of("10.200.70.11", ADDRESS));
 
     kubeVip("10.200.70.99", Map.of());
-    Plans.assertRefused(without("k8s-node1", false, Map.of()), "has the API's address");
+    Plans.assertRefused(without("k8s-node1", false, Map.of()), "holds the API's virtual IP ");
 
     kubeVip(ADDRESS, Map.of("only", "the first"));
-    Plans.assertRefused(without("k8s-node1", false, Map.of()), "has the API's address");
+    Plans.assertRefused(without("k8s-node1", false, Map.of()), "holds the API's virtual IP ");
   }
 
   @Test
@@ -631,7 +632,7 @@ class ApiFrontsTest {
     Plan plan = without("k8s-node1", false, hosts);
 
     assertThat(plan.refusals()).isEmpty();
-    assertThat(plan.notes().toString()).doesNotContain("first take out");
+    assertThat(plan.notes().toString()).doesNotContain("first remove ");
     assertThat(action(plan, "leave-address/k8s-node1"))
         .isInstanceOfSatisfying(
             LeaveAddress.class, leave -> assertThat(leave.endpoint()).isEqualTo(ADDRESS + ":8443"));

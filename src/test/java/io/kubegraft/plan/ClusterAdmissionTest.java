@@ -156,7 +156,7 @@ class ClusterAdmissionTest {
     cluster.seen("k8s-node6", 16, facts -> facts.addresses = Set.of(address, "10.200.70.16"));
 
     assertOut(workers("k8s-node6 ip=" + address), "k8s-node6", Code.NODE_ADDRESSES, range);
-    assertThat(notes(workers(SIX))).contains("its further address " + address);
+    assertThat(notes(workers(SIX))).contains("its additional address " + address);
   }
 
   @Test
@@ -403,7 +403,7 @@ class ClusterAdmissionTest {
                 localProxy));
 
     assertThat(
-            notes(controlPlanes()).matches("(?s).*leads only to k8s-node1.*kubegraft endpoint.*"))
+            notes(controlPlanes()).matches("(?s).*points only to k8s-node1.*kubegraft endpoint.*"))
         .isEqualTo(named);
     assertThat(notes(workers(SIX))).isEmpty();
   }

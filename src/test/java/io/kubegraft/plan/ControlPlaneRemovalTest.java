@@ -159,7 +159,7 @@ class ControlPlaneRemovalTest {
   void theNameOfAMemberNeverSelectsAHostThatHasAnotherName() {
     assertThat(plan(true, "etcd3").refusals().toString())
         .contains("etcd3 is neither in the inventory nor in the cluster")
-        .contains("the etcd member that is called etcd3 is on k8s-node3");
+        .contains("the etcd member named etcd3 is on k8s-node3");
   }
 
   @Test
@@ -207,7 +207,7 @@ class ControlPlaneRemovalTest {
         .isEqualTo(
             """
             kubegraft replace k8s-node3 NEW   # adds NEW, a host of the group etcd, before the old \
-            one leaves
+            one is removed
             kubegraft apply --accept-even   # if that is what you want, for example until you add \
             another one\
             """);
@@ -219,7 +219,7 @@ class ControlPlaneRemovalTest {
 
     assertThat(next(plan(false, "k8s-node1", "k8s-node3").refusals()))
         .startsWith(
-            "name one host less, for example not k8s-node1: etcd keeps 3 voters\nkubegraft apply");
+            "name one host fewer, for example omit k8s-node1: etcd keeps 3 voters\nkubegraft apply");
   }
 
   @Test
@@ -261,7 +261,7 @@ class ControlPlaneRemovalTest {
 
     assertThat(byHost.refusals().toString())
         .contains("k8s-node3 is neither in the inventory nor in the cluster")
-        .contains("etcd has a dead member whose host the inventory does not have: etcd3 at");
+        .contains("etcd has a dead member whose host is not in the inventory: etcd3 at");
     assertThat(next(byHost.refusals())).startsWith("kubegraft remove etcd3 --offline");
     for (String name : List.of("etcd3", "10.200.70.13", "id13")) {
       assertThat(plan(without, leavers(false, true, name)).steps())
@@ -285,10 +285,10 @@ class ControlPlaneRemovalTest {
 
     assertThat(
             plan(spec.only(host -> !host.name().equals("k8s-node3")), leavers).notes().toString())
-        .contains("make sure that k8s-node3 is switched on and installed anew")
+        .contains("make sure that k8s-node3 is powered on and reinstalled")
         .doesNotContain("Add another member");
     assertThat(offline("k8s-node3").notes().toString())
-        .contains("make sure that k8s-node3 is switched off");
+        .contains("make sure that k8s-node3 is powered off");
   }
 
   private static String next(List<Refusal> refusals) {
@@ -307,7 +307,7 @@ class ControlPlaneRemovalTest {
     cluster.coordinator = "k8s-node1";
 
     assertThat(plan(true, "k8s-node1").refusals().toString())
-        .contains("no API server answers but that of k8s-node1");
+        .contains("the only API server that responds is on k8s-node1");
   }
 
   @Test
@@ -422,8 +422,8 @@ class ControlPlaneRemovalTest {
         .singleElement()
         .satisfies(refusal -> {
           assertThat(refusal.toString())
-              .contains("api.example.org leads to 10.200.70.11, which is removed")
-              .contains("/etc/hosts of every host");
+              .contains("api.example.org resolves to 10.200.70.11, which is being removed")
+              .contains("/etc/hosts on every host");
         });
     assertThat(plan(true, "k8s-node3").refusals()).isEmpty();
   }
@@ -436,7 +436,7 @@ class ControlPlaneRemovalTest {
     Plan plan = plan(true, "k8s-node1");
 
     assertThat(plan.refusals()).isEmpty();
-    assertThat(plan.notes().toString()).contains("api.example.org also leads to 10.200.70.11");
+    assertThat(plan.notes().toString()).contains("api.example.org also resolves to 10.200.70.11");
     assertThat(plan(true, "k8s-node3").notes().toString()).doesNotContain("api.example.org");
   }
 
@@ -447,7 +447,7 @@ class ControlPlaneRemovalTest {
     Plan plan = plan(told, leavers(true, false, "k8s-node3"));
 
     assertThat(Plans.action(plan, "balancer-out/k8s-node3").inWords())
-        .isEqualTo("run here: /opt/pool out k8s-node3 10.200.70.13:6443");
+        .isEqualTo("run locally: /opt/pool out k8s-node3 10.200.70.13:6443");
     assertThat(Plans.before(plan, "delete/k8s-node3")).contains("balancer-out/k8s-node3");
   }
 

@@ -47,9 +47,8 @@ class CopyWaysTest {
     assertThat(plan().notes())
         .contains(
             new Note(
-                "k8s-node4 can't reach k8s-node6 on port 10250, the kubelet's (a firewall?)."
-                    + " Until it can, programs and images go through this machine, which takes"
-                    + " longer"));
+                "k8s-node4 can't reach k8s-node6 on port 10250, the kubelet's (a firewall?). Until it"
+                    + " can, binaries and images are relayed through this machine, which is slower"));
   }
 
   /// Nobody listens there yet, or something does: the packets arrive.

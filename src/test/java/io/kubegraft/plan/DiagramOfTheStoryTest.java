@@ -83,7 +83,7 @@ class DiagramOfTheStoryTest {
         .satisfies(machine -> {
           assertThat(machine.host()).isEqualTo("k8s-node6");
           assertThat(machine.state()).isEqualTo(State.FAILED);
-          assertThat(machine.status()).startsWith("left out: ").contains("no route to host");
+          assertThat(machine.status()).startsWith("skipped: ").contains("no route to host");
         });
   }
 

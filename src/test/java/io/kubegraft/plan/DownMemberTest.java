@@ -38,7 +38,7 @@ final class DownMemberTest {
         .extracting(Note::text)
         .anySatisfy(text ->
             assertThat(text)
-                .contains("etcd3 at https://10.200.70.33:2380", "no answer", "has its quorum")
+                .contains("etcd3 at https://10.200.70.33:2380", "no answer", "has quorum")
                 .contains("kubegraft remove etcd3 --offline"));
     Operator operator = new Operator(Map.of(), Optional.empty(), "-i hosts.ini", Optional.empty());
     assertThat(
@@ -73,7 +73,7 @@ final class DownMemberTest {
 
     assertThat(refusal.what()).contains("etcd member etcd3 on k8s-node3").contains("no answer");
     assertThat(refusal.next().inWords(Operator.unknown()).lines().toList())
-        .contains("switch on k8s-node3")
+        .contains("power on k8s-node3")
         .anyMatch(line -> line.startsWith("kubegraft remove k8s-node3 --offline"));
   }
 

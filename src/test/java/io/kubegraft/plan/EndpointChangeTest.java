@@ -128,9 +128,9 @@ class EndpointChangeTest {
 
   @Test
   void anAddressAtWhichOneHostFindsNobodyChangesNothing() {
-    silent.put("k8s-node5", "no answer in time");
+    silent.put("k8s-node5", "no response in time");
 
-    assertRefused(plan(), "does not answer at " + NEW + " from k8s-node5: no answer in time");
+    assertRefused(plan(), "does not respond at " + NEW + " from k8s-node5: no response in time");
   }
 
   @Test
@@ -259,7 +259,7 @@ class EndpointChangeTest {
   @Test
   void aNameThatTheNextBootTakesAwayIsRefusedOrWrittenForGood() {
     ways.put("k8s-node5", new WayToApi(List.of(), Optional.of("/etc/cloud/templates/h.tmpl")));
-    assertRefused(plan(), "on k8s-node5 cloud-init writes /etc/hosts anew");
+    assertRefused(plan(), "on k8s-node5, cloud-init regenerates /etc/hosts");
 
     local = true;
     own.add("k8s-node5");

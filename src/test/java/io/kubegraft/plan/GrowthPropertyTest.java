@@ -245,7 +245,7 @@ class GrowthPropertyTest {
       GrowthWorld world = planned.world();
       Plan plan = planned.plan();
       count(seen, "refused", !plan.refusals().isEmpty());
-      count(seen, "left out", !plan.leftOut().isEmpty());
+      count(seen, "skipped", !plan.leftOut().isEmpty());
       count(seen, "etcd and control planes", both(plan));
       count(seen, "several promotions", ofKind(plan, "promote").size() > 1);
       count(seen, "several restarts", ofKind(plan, "apiserver").size() > 1);

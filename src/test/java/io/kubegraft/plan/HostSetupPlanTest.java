@@ -133,7 +133,8 @@ final class HostSetupPlanTest {
     newcomer(it -> it.clockSynced = Optional.of(false));
 
     assertThat(notes(plan()))
-        .anyMatch(note -> note.startsWith("k8s-node6: no firewall is on, but the donor has firew"))
+        .anyMatch(
+            note -> note.startsWith("k8s-node6: no firewall is enabled, but the donor has firew"))
         .anyMatch(note -> note.startsWith("k8s-node6: the clock is not synchronised"));
   }
 
@@ -154,7 +155,7 @@ final class HostSetupPlanTest {
 
     donor(it -> it.units.put("fapolicyd", "active"));
     assertThat(mends(plan())).isEmpty();
-    assertThat(notes(plan())).singleElement().asString().contains("fapolicyd stays on");
+    assertThat(notes(plan())).singleElement().asString().contains("fapolicyd stays enabled");
   }
 
   @ParameterizedTest

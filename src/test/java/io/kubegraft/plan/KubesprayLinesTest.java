@@ -96,7 +96,7 @@ class KubesprayLinesTest {
       String command =
           "mkdir got && HOME=$PWD LC_ALL=C.UTF-8 ANSIBLE_REMOTE_TEMP=$PWD/tmp ansible-playbook"
               + " -i inventory/hosts.ini play.yml -e site=%s %s </dev/null >said 2>&1"
-                  .formatted(site.url(), lines(plan, "give ansible-playbook").getFirst());
+                  .formatted(site.url(), lines(plan, "pass this to ansible-playbook").getFirst());
       int exit =
           new ProcessBuilder("sh", "-c", command).directory(folder.toFile()).start().waitFor();
 

@@ -40,9 +40,9 @@ class OtherSettingsTest {
     assertThat(plan.notes())
         .contains(
             new Note(
-                "k8s-node6 gets the settings of the donor, and the inventory has others:"
-                    + " containerd_storage_dir /data (k8s-node4: not set), kubelet_max_pods 250"
-                    + " (k8s-node4: 110); Kubespray's next run applies them"));
+                "k8s-node6 gets the donor's settings, which differ from the inventory's:"
+                    + " containerd_storage_dir /data (k8s-node4: not set), kubelet_max_pods 250 (k8s-node4:"
+                    + " 110); Kubespray's next run applies them"));
   }
 
   @Test

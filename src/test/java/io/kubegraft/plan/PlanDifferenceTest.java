@@ -59,7 +59,7 @@ class PlanDifferenceTest {
     assertThat(difference.isOnlyLess()).isFalse();
     assertThat(difference.lines())
         .containsExactly(
-            "now left out: k8s-node8: its clock is off",
+            "now skipped: k8s-node8: its clock is off",
             "changed: k8s-node6: start crio.service; before: start containerd.service",
             "new: k8s-node7: start containerd.service");
   }

@@ -216,10 +216,10 @@ final class PlannerTest {
     assertThat(plan.notes())
         .extracting(Note::text)
         .contains(
-            "k8s-node6: another program manages its /etc/resolv.conf ("
+            "k8s-node6: another service manages its /etc/resolv.conf ("
                 + keeper
-                + "), so kubegraft does not change it. Pods use the cluster's DNS; the host itself"
-                + " keeps its current DNS servers");
+                + "), so kubegraft does not change it. Pods use cluster DNS; the host itself keeps its"
+                + " current DNS servers");
   }
 
   @Test
@@ -243,7 +243,8 @@ final class PlannerTest {
     assertThat(((Action.Prepare) action(plan, "prepare/k8s-node6")).mends()).isEmpty();
     assertThat(plan.notes())
         .extracting(Note::text)
-        .anyMatch(text -> text.contains("firewalld is on, as on k8s-node4. kubegraft leaves it on"))
+        .anyMatch(text ->
+            text.contains("firewalld is enabled, as on k8s-node4. kubegraft leaves it enabled"))
         .anyMatch(text -> text.contains("10250 (kubelet)"));
   }
 
@@ -534,7 +535,7 @@ final class PlannerTest {
     assertThat(verify.inWords())
         .isEqualTo(
             "wait until the node is Ready; not waiting for kube-system/kube-proxy"
-                + " (--accept-daemonset); try it with a pod, and one on k8s-node4");
+                + " (--accept-daemonset); smoke-test it with a pod, and one on k8s-node4");
   }
 
   @Test

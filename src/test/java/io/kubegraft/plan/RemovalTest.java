@@ -263,7 +263,7 @@ class RemovalTest {
           facts.pods = true;
         });
 
-    assertThat(plan("k8s-node6").leftOut().toString()).contains("no file tells which cluster");
+    assertThat(plan("k8s-node6").leftOut().toString()).contains("no file shows which cluster");
     assertThat(plan("k8s-node6").steps()).isEmpty();
   }
 

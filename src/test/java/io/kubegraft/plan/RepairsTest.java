@@ -113,8 +113,8 @@ class RepairsTest {
         .containsExactly(
             org.assertj.core.groups.Tuple.tuple(
                 "apiserver/k8s-node1",
-                "it lists an etcd member that is gone; it is the only API server: the API is down"
-                    + " for some seconds while it restarts"));
+                "it lists an etcd member that is gone; it is the only API server: the API is down for"
+                    + " a few seconds while it restarts"));
   }
 
   @Test

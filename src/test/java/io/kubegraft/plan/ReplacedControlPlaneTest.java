@@ -194,7 +194,7 @@ class ReplacedControlPlaneTest {
 
     assertThat(kubespraysNames(with(ini("236", "45"), advised(plan))))
         .containsExactly("etcd2", "etcd3", Plans.learner(plan, "k8s-node6").name());
-    assertThat(plan.notes().toString()).doesNotContain("would call it");
+    assertThat(plan.notes().toString()).doesNotContain("would name it");
   }
 
   @Test

@@ -38,7 +38,7 @@ class SiteCasTest {
 
     assertThat(plan(files, PACKAGE, true).notes())
         .anyMatch(note ->
-            note.text().contains("called after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
+            note.text().contains("named after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
   }
 
   private static Plan plan(Set<String> trusted, Set<String> packages, boolean repository) {

@@ -126,7 +126,7 @@ class StackedGrowthTest {
     LeftOut out = plan(THREE).leftOut().getFirst();
 
     assertThat(out.host()).isEqualTo("k8s-node2");
-    assertThat(out.what()).contains("installed anew");
+    assertThat(out.what()).contains("reinstalled");
     assertThat(out.next().inWords(Operator.unknown()))
         .contains("kubegraft remove k8s-node2 --offline");
   }

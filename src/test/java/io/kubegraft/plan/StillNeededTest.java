@@ -142,7 +142,7 @@ class StillNeededTest extends AgainstFakeApi {
     accepted = new Accepted(true, true, false, true);
     runs(remove("k8s-node1"));
     assertThat(remove("k8s-node1").notes())
-        .contains(new Note("these still name k8s-node1: DaemonSet net/agent"));
+        .contains(new Note("these still refer to k8s-node1: DaemonSet net/agent"));
   }
 
   @ParameterizedTest
@@ -185,7 +185,8 @@ class StillNeededTest extends AgainstFakeApi {
     assertThat(refusal(remove("k8s-node1")))
         .contains(
             "10.200.70.11:2379 in etcd_endpoints of ConfigMap map",
-            "edit configmap map   # the members that stay: https://10.200.70.12:2379,https://10.200.70.13:2379",
+            "edit configmap map   # the remaining members:"
+                + " https://10.200.70.12:2379,https://10.200.70.13:2379",
             "kubectl -n net rollout restart daemonset agent");
   }
 
@@ -237,7 +238,7 @@ class StillNeededTest extends AgainstFakeApi {
     volume(CLAIM + "," + source);
 
     assertThat(refusal(remove("k8s-node5")))
-        .contains("k8s-node5: shelf (claim default/books, served by ", "goes on running there");
+        .contains("k8s-node5: shelf (claim default/books, served by ", "keeps running there");
     runs(remove("k8s-node4"));
 
     accepted = new Accepted(true, true, true, false);
@@ -293,7 +294,7 @@ class StillNeededTest extends AgainstFakeApi {
     spec = spec.only(host -> !host.name().equals("k8s-node5"));
 
     runs(remove("k8s-node5"));
-    assertThat(remove("k8s-node5").notes().toString()).contains("only if the new system has kept");
+    assertThat(remove("k8s-node5").notes().toString()).contains("only if the reinstall kept");
   }
 
   @Test
@@ -315,7 +316,7 @@ class StillNeededTest extends AgainstFakeApi {
 
     kubelet("https://10.200.70.11:6443");
     assertThat(refusal(remove("k8s-node1")))
-        .contains("k8s-node4 asks for the API there", "kubegraft endpoint HOST:PORT");
+        .contains("k8s-node4 connects to the API there", "kubegraft endpoint HOST:PORT");
 
     accepted = new Accepted(true, true, false, true);
     runs(remove("k8s-node1"));

@@ -100,7 +100,7 @@ class UpgradeCompanionsTest {
     assertThat(plan.steps())
         .isNotEmpty()
         .noneMatch(step -> step.action() instanceof CompanionAction);
-    assertThat(notes(plan)).contains("containerd's makers test none older than 2.2");
+    assertThat(notes(plan)).contains("upstream tests no containerd older than 2.2");
   }
 
   @Test
@@ -192,7 +192,7 @@ class UpgradeCompanionsTest {
     assertThat(plan.leftOut()).isEmpty();
     assertThat(notes(plan))
         .contains(
-            "containerd stays at its version on w-1: it is from the package containerd.io",
+            "containerd is not upgraded on w-1: it is from the package containerd.io",
             "on w-2: v2.3.8 needs glibc 2.34, and its static archive is not in releases");
   }
 
@@ -356,7 +356,7 @@ class UpgradeCompanionsTest {
     Plan plan = world.plan("1.36");
 
     assertThat(changes(plan, Companion.COREDNS)).isEmpty();
-    assertThat(notes(plan)).contains("CoreDNS stays at its version: Helm manages it");
+    assertThat(notes(plan)).contains("CoreDNS is not upgraded: Helm manages it");
   }
 
   @Test
@@ -375,7 +375,7 @@ class UpgradeCompanionsTest {
     Plan plan = world.plan("1.36");
 
     assertThat(PlanText.render(plan, Look.plain(), Forecasts.expected(plan, PastTimes.none())))
-        .containsPattern("Time: +about \\d+ min.* if steps are as quick");
+        .containsPattern("Time: +about \\d+ min.* if steps are as fast");
   }
 
   @Test
@@ -404,10 +404,12 @@ class UpgradeCompanionsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "quay.io/calico/node:v3.28.1 | Calico 3.28 stays at its version, and its makers test it with no Kubernetes newer than 1.32",
-        "quay.io/cilium/cilium:v1.18.6@sha256:ab | Cilium 1.18 stays at its version, and its makers test",
-        "quay.io/cilium/cilium:v1.20.1 | Cilium 1.20 stays at its version; look whether it supports Kubernetes 1.36",
-        "docker.io/flannel/flannel:v0.28.4 | the pod network stays at its version; look whether"
+        "quay.io/calico/node:v3.28.1 | Calico 3.28 is not upgraded, and upstream tests it"
+            + " with no Kubernetes newer than 1.32",
+        "quay.io/cilium/cilium:v1.18.6@sha256:ab | Cilium 1.18 is not upgraded, and upstream tests",
+        "quay.io/cilium/cilium:v1.20.1 | Cilium 1.20 is not upgraded; check whether it"
+            + " supports Kubernetes 1.36",
+        "docker.io/flannel/flannel:v0.28.4 | the pod network is not upgraded; check whether"
       })
   void aPodNetworkThatIsNotKnownToFitIsNamed(String image, String said) {
     world.cluster.daemonSets.add(Clusters.daemonSet("network", image));
@@ -429,6 +431,6 @@ class UpgradeCompanionsTest {
     world.caEnds = Optional.of(LocalDate.of(2027, 3, 1));
 
     assertThat(notes(world.plan("1.36")))
-        .contains("rbd.csi.ceph.com", "no kernel older than 5.4", "CA ends on 2027-03-01");
+        .contains("rbd.csi.ceph.com", "no kernel older than 5.4", "CA expires on 2027-03-01");
   }
 }

@@ -112,8 +112,8 @@ class UpgradeLossesTest {
             List.of(new KubeadmPermission("Role a", true, KubeadmPermission.OF_KUBEADM_CONFIG)));
 
     assertThat(world.plan("1.36").notes().toString())
-        .contains("change them again after the upgrade: Role a (deleted)")
-        .doesNotContain("stay as they are, though");
+        .contains("edit them again after the upgrade: Role a (deleted)")
+        .doesNotContain("are left unchanged, although");
   }
 
   @Test
@@ -130,7 +130,7 @@ class UpgradeLossesTest {
         .contains(
             "w-1: kubelet v1.36.3 does not know typo",
             "differ in: maxPods, serverTLSBootstrap.",
-            "stay as they are, though kubeadm alone would write them anew: RoleBinding a (deleted)");
+            "are left unchanged, although kubeadm alone would regenerate them: RoleBinding a (deleted)");
   }
 
   @Test

@@ -50,7 +50,7 @@ class UpgradeObstaclesTest {
   void aServerThatDoesNotTellWhatIsInUseStopsAllButAPatch() {
     world.unread.put("cp-2", "it answers 403");
 
-    assertRefused(world.plan("1.36"), "the API server on cp-2 does not tell");
+    assertRefused(world.plan("1.36"), "the API server on cp-2 does not report");
     assertThat(world.plan("1.35").refusals()).isEmpty();
   }
 
@@ -103,7 +103,7 @@ class UpgradeObstaclesTest {
         .anyMatch(note -> note.text().endsWith("kube-apiserver --feature-gates"));
 
     world.cluster.kubeadm = Map.of();
-    assertRefused(world.plan("1.37"), "differs from what runs");
+    assertRefused(world.plan("1.37"), "differs from what is running");
   }
 
   @Test
@@ -119,7 +119,7 @@ class UpgradeObstaclesTest {
     assertRefused(plan, API + " servicecidrs: removed in 1.37");
     assertRefused(plan, "feature gate: Goes");
     assertRefused(plan, "linux-amd64/kubeadm");
-    assertThat(plan.leftOut().getFirst().what()).contains("--old", "cgroup version 1");
+    assertThat(plan.leftOut().getFirst().what()).contains("--old", "cgroup v1");
   }
 
   @ParameterizedTest
@@ -147,14 +147,14 @@ class UpgradeObstaclesTest {
 
   @Test
   void whatCouldNotBeFoundOutIsSaid() {
-    world.unasked.add("kubelet v1.36.3 (it said nothing)");
+    world.unasked.add("kubelet v1.36.3 (it printed nothing)");
     world.cluster.kubeadm =
         Map.of(
             Component.Name.API_SERVER,
             new Component(Map.of("runtime-config", List.of("api/all=true")), List.of()));
 
     assertThat(world.plan("1.36").notes())
-        .anyMatch(note -> note.text().contains("kubelet v1.36.3 (it said nothing)"))
+        .anyMatch(note -> note.text().contains("kubelet v1.36.3 (it printed nothing)"))
         .anyMatch(note -> note.text().contains("alpha APIs"));
   }
 }

@@ -76,7 +76,7 @@ class UpgradeStopsTest {
     Plan plan = longer.plan("1.35");
 
     assertThat(plan.steps().getFirst().action().inWords())
-        .isEqualTo("run here: ./smoke-test v1.32.1");
+        .isEqualTo("run locally: ./smoke-test v1.32.1");
     assertThat(versions(plan, "check")).startsWith("v1.32.1", "v1.33.1", "v1.34.1", "v1.35.1");
     assertNothingRunsBeside(plan, "check");
     assertThat(plan.parts().values().stream().flatMap(List::stream))
@@ -112,7 +112,8 @@ class UpgradeStopsTest {
   void aPauseThatWillNeverComeIsTold() {
     world.pause = true;
 
-    assertThat(notes(world.plan("1.36"))).anyMatch(note -> note.startsWith("--pause asks between"));
+    assertThat(notes(world.plan("1.36")))
+        .anyMatch(note -> note.startsWith("--pause prompts between"));
   }
 
   @Test
@@ -180,7 +181,7 @@ class UpgradeStopsTest {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(notes(plan))
-        .anySatisfy(note -> assertThat(note).contains("w-2 could not follow", "cgroup version 1"));
+        .anySatisfy(note -> assertThat(note).contains("w-2 currently could not follow", "cgroup v1"));
   }
 
   @Test
@@ -250,7 +251,7 @@ class UpgradeStopsTest {
     assertThat(versions(plan, "new-kubelet")).hasSize(6).containsOnly("v1.35.2");
     assertThat(of(plan, "drain")).isEmpty();
     assertThat(Plans.action(plan, "programs/w-1").inWords()).contains("kubelet");
-    assertThat(notes(plan)).contains("the cluster is taken back from v1.35.4 to v1.35.2");
+    assertThat(notes(plan)).contains("the cluster is downgraded from v1.35.4 to v1.35.2");
   }
 
   @Test
@@ -258,7 +259,8 @@ class UpgradeStopsTest {
     WantedVersion found =
         WantedVersion.parse("1.35").orElseThrow().meaning(Version.parse("1.35.2").orElseThrow());
 
-    assertRefused(world.has("v1.35.2").plan(found), "the newest 1.35 of the site is older");
+    assertRefused(
+        world.has("v1.35.2").plan(found), "the newest 1.35 on the download site is older");
   }
 
   @Test

@@ -129,13 +129,13 @@ class UpgradeTest {
     assertThat(before(plan, "cordon/cp-2")).contains("check/cp-2");
     assertThat(before(plan, "cordon/w-2")).contains("check/w-1", "check/cp-2/2");
     assertThat(Plans.action(plan, "check/w-1").inWords())
-        .isEqualTo("run here: ./smoke-test v1.36.3 w-1");
+        .isEqualTo("run locally: ./smoke-test v1.36.3 w-1");
   }
 
   @Test
   void aLimitKeepsKubeletsBackButNoControlPlane() {
     world.limit = Optional.of(Set.of("w-2"));
-    assertRefused(world.plan("1.36"), "--limit leaves out cp-1, cp-2, cp-3");
+    assertRefused(world.plan("1.36"), "--limit excludes cp-1, cp-2, cp-3");
 
     world.limit = Optional.of(Set.copyOf(UpgradeWorld.CONTROL_PLANES));
     Plan plan = world.plan("1.36");
@@ -172,7 +172,7 @@ class UpgradeTest {
 
     assertThat(plan.parts().keySet().stream().map(Part::title))
         .containsExactly(
-            "Finish and check", "Programs and images of v1.36.3", "Kubelets to v1.36.3");
+            "Finish and verify", "Binaries and images of v1.36.3", "Kubelets to v1.36.3");
     assertThat(before(plan, "cordon/w-2")).contains("uncordon/w-1");
   }
 
@@ -216,7 +216,7 @@ class UpgradeTest {
 
   @Test
   void thereIsNoWayBackToAnotherMinorVersion() {
-    assertRefused(world.has("v1.34.2").plan("1.34"), "no way back");
+    assertRefused(world.has("v1.34.2").plan("1.34"), "can't be downgraded");
   }
 
   /// Its API server is new, and the rest of it old.
@@ -225,7 +225,7 @@ class UpgradeTest {
     world.mixed.put("cp-2", Set.of("v1.35.4", "v1.36.3"));
     world.has("v1.35.9");
 
-    assertRefused(world.plan("1.35"), "no way back");
+    assertRefused(world.plan("1.35"), "can't be downgraded");
     assertThat(ids(world.plan("1.36"), UpgradeAction.ControlPlane.class))
         .containsExactly("cp-2", "cp-3", "cp-1");
   }
@@ -261,7 +261,7 @@ class UpgradeTest {
     assertThat(world.plan("1.36").leftOut())
         .singleElement()
         .satisfies(left -> {
-          assertThat(left.what()).contains("cgroup version 1");
+          assertThat(left.what()).contains("cgroup v1");
           assertThat(left.next().inWords(Operator.unknown()))
               .contains("failCgroupV1: false")
               .contains("/etc/kubernetes/kubelet-config.yaml && systemctl restart kubelet");
@@ -275,7 +275,7 @@ class UpgradeTest {
     setup.cgroup = 1;
     setup.acceptsCgroup1 = true;
 
-    assertRefused(world.plan("1.36"), "ConfigMap kubelet-config, which does not say so");
+    assertRefused(world.plan("1.36"), "ConfigMap kubelet-config, which does not allow it");
     world.sharedAcceptsCgroup1 = true;
     assertThat(world.plan("1.36").refusals()).isEmpty();
   }
@@ -320,7 +320,7 @@ class UpgradeTest {
 
     assertThat(Plans.action(plan, "new-kubelet/w-1").inWords()).startsWith("restart the kubelet");
     assertThat(Plans.action(plan, "new-kubelet/w-1/2").inWords())
-        .startsWith("take --pod-infra-container-image out of /var/lib/kubelet/kubeadm-flags.env");
+        .startsWith("remove --pod-infra-container-image from /var/lib/kubelet/kubeadm-flags.env");
   }
 
   @Test
@@ -440,7 +440,7 @@ class UpgradeTest {
           pod("big-" + node, node, Optional.of(new PodInfo.Owner("StatefulSet", "big")), 6));
     }
 
-    assertRefused(world.plan("1.36"), "while w-1 is away, the other nodes have no room for");
+    assertRefused(world.plan("1.36"), "while w-1 is drained, the other nodes have no capacity for");
     world.pending = true;
     assertThat(world.plan("1.36").refusals()).isEmpty();
   }
@@ -454,7 +454,7 @@ class UpgradeTest {
       }
     }
     world.cordoned.add("w-1");
-    assertRefused(world.plan("1.36"), "the other nodes have no room for");
+    assertRefused(world.plan("1.36"), "the other nodes have no capacity for");
 
     world.marked.add("w-1");
 

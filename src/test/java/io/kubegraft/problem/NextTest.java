@@ -94,7 +94,7 @@ class NextTest {
   @Test
   void kubegraftIsCalledWithTheInventoryThatItWasGiven() {
     assertThat(Next.apply().inWords(OPERATOR))
-        .isEqualTo("kubegraft apply -i hosts.ini   # continues from the current state");
+        .isEqualTo("kubegraft apply -i hosts.ini   # resumes from the current state");
   }
 
   @Test
@@ -141,7 +141,7 @@ class NextTest {
             """
             ssh k8s-node1 'df -h'
             make room
-            kubegraft apply -i hosts.ini   # continues from the current state\
+            kubegraft apply -i hosts.ini   # resumes from the current state\
             """);
     assertThat(Next.all(List.of(look, look).stream())).isEqualTo(look);
   }

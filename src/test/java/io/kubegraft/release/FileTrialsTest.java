@@ -121,7 +121,7 @@ class FileTrialsTest {
     assertThat(lostOf("runtime_type = 'io.containerd.runc.v1'"))
         .containsExactly("has no runtime_type = 'io.containerd.runc.v1'");
     assertThat(lostOf("version = 9"))
-        .containsExactly("refuses " + CONFIG + ": containerd: expected version 4");
+        .containsExactly("rejects " + CONFIG + ": containerd: expected version 4");
   }
 
   @Test
@@ -129,7 +129,7 @@ class FileTrialsTest {
     String dump = "[images.registry]\n  config_path = '%s'\n\n  [images.registry.mirrors%s]\n";
 
     assertThat(lostOf(dump.formatted("/certs.d", ".'docker.io'")))
-        .containsExactly("takes no registry.mirrors beside registry.config_path");
+        .containsExactly("does not accept registry.mirrors together with registry.config_path");
     assertThat(lostOf(dump.formatted("", ".'docker.io'"))).isEmpty();
     assertThat(lostOf(dump.formatted("/certs.d", ""))).isEmpty();
   }
@@ -139,7 +139,7 @@ class FileTrialsTest {
     FileTrials.Answer answer = containerd("echo no GLIBC_2.34; exit 1", Map.of(CONFIG, ""));
 
     assertThat(answer.refused()).isEmpty();
-    assertThat(answer.unknown()).contains("it said: no GLIBC_2.34");
+    assertThat(answer.unknown()).contains("it printed: no GLIBC_2.34");
   }
 
   private FileTrials.Answer kubelet(String config, String dropIn) throws IOException {
@@ -169,6 +169,6 @@ class FileTrialsTest {
 
     assertThat(trials.kubeadm(kubeadm, version, "v1beta4", old).warnings()).isEmpty();
     assertThat(trials.kubeadm(kubeadm, version, "v1beta4", old + "EtcdLearnerMode").warnings())
-        .containsExactly("says: error: EtcdLearnerMode is not a valid feature name.");
+        .containsExactly("reports: error: EtcdLearnerMode is not a valid feature name.");
   }
 }

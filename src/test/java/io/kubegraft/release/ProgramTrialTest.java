@@ -93,6 +93,6 @@ class ProgramTrialTest {
   void anAnswerThatIsNeitherYesNorNoIsNoYes() throws IOException {
     Files.writeString(kubelet, "#!/bin/sh\necho 'GLIBC_2.40 not found'; exit 1\n");
 
-    assertThatThrownBy(() -> refuses("--v=2")).hasMessage("it said: GLIBC_2.40 not found");
+    assertThatThrownBy(() -> refuses("--v=2")).hasMessage("it printed: GLIBC_2.40 not found");
   }
 }

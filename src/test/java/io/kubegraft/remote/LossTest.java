@@ -119,7 +119,7 @@ class LossTest {
                 SshSettings.ofHome(folder))) {
       assertThatThrownBy(() -> fleet.host("node1").run("true", SOON))
           .satisfies(kind(RemoteException.Kind.SILENT))
-          .hasMessageContaining("no answer within 1 s");
+          .hasMessageContaining("no response within 1 s");
     }
   }
 
@@ -143,7 +143,7 @@ class LossTest {
                 SshSettings.ofHome(folder))) {
       assertThatThrownBy(() -> fleet.host("node1").run("true", SOON))
           .satisfies(kind(RemoteException.Kind.UNREACHABLE))
-          .hasMessageContaining("no answer within 1 s");
+          .hasMessageContaining("no response within 1 s");
     }
   }
 

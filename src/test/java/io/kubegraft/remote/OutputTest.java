@@ -14,7 +14,7 @@ class OutputTest {
 
       assertThat(output.tail()).isEqualTo(stderr.strip());
       assertThat(output.failure("node1"))
-          .hasMessageStartingWith("node1: `cat admin.conf` ended with exit status 1")
+          .hasMessageStartingWith("node1: `cat admin.conf` exited with status 1")
           .hasMessageEndingWith(stderr.isBlank() ? "status 1" : "status 1:\nno space left")
           .hasMessageNotContaining("client-key-data");
     }

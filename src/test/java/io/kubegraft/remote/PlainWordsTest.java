@@ -44,7 +44,7 @@ class PlainWordsTest {
         arguments(with(new ConnectException(), new ClosedChannelException()), "connection refused"),
         arguments(
             new ConnectException("Connection timed out (Connection timed out)"),
-            "no answer in time"),
+            "no response in time"),
         arguments(new NoRouteToHostException("No route to host"), "no route to host"),
         arguments(new ConnectException("No route to host"), "no route to host"),
         arguments(new SocketException("Network is unreachable"), "network is unreachable"),
@@ -52,24 +52,24 @@ class PlainWordsTest {
         arguments(
             with(new ConnectException(), new UnresolvedAddressException()),
             "its name can't be resolved"),
-        arguments(new HttpConnectTimeoutException("HTTP connect timed out"), "no answer in time"),
-        arguments(new HttpTimeoutException("request timed out"), "no answer in time"),
-        arguments(new SocketTimeoutException("Read timed out"), "no answer in time"),
-        arguments(new ExecutionException(new TimeoutException()), "no answer in time"),
+        arguments(new HttpConnectTimeoutException("HTTP connect timed out"), "no response in time"),
+        arguments(new HttpTimeoutException("request timed out"), "no response in time"),
+        arguments(new SocketTimeoutException("Read timed out"), "no response in time"),
+        arguments(new ExecutionException(new TimeoutException()), "no response in time"),
         arguments(
             with(
                 new SSLHandshakeException("Remote host terminated the handshake"),
                 new EOFException("SSL peer shut down incorrectly")),
-            "the connection was closed before an answer came"),
+            "the connection was closed before a response arrived"),
         arguments(
             with(new SSLException("Connection reset"), new SocketException("Connection reset")),
-            "the connection was closed before an answer came"),
+            "the connection was closed before a response arrived"),
         arguments(
             new SSLHandshakeException("Received fatal alert: bad_certificate"),
-            "it refused kubegraft's certificate"),
+            "it rejected kubegraft's certificate"),
         arguments(
             new SSLException("Unsupported or unrecognized SSL message"),
-            "it answers, but not in TLS"),
+            "it responds, but not with TLS"),
         arguments(
             new SSLHandshakeException("No appropriate protocol (protocol is disabled …)"),
             "the TLS connection failed"),
@@ -82,10 +82,10 @@ class PlainWordsTest {
             with(
                 new SSLHandshakeException("PKIX path validation failed"),
                 new CertificateExpiredException("NotAfter: Sun Mar 01 10:00:00 UTC 2026")),
-            "its certificate has expired; are the clocks right?"),
+            "its certificate has expired; are the clocks correct?"),
         arguments(
             new CertificateNotYetValidException("NotBefore: Sun Mar 01 10:00:00 UTC 2026"),
-            "its certificate is not valid yet; are the clocks right?"),
+            "its certificate is not valid yet; are the clocks correct?"),
         arguments(
             with(
                 new SSLHandshakeException("No subject alternative names matching IP"),
@@ -93,13 +93,14 @@ class PlainWordsTest {
             "its certificate does not name this address"),
         arguments(
             new IOException("HTTP/1.1 header parser received no bytes", new EOFException()),
-            "the connection was closed before an answer came"),
+            "the connection was closed before a response arrived"),
         arguments(
             new IOException("/127.0.0.1:40123: GOAWAY received"),
-            "the connection was closed before an answer came"),
-        arguments(new ClosedChannelException(), "the connection was closed before an answer came"),
+            "the connection was closed before a response arrived"),
         arguments(
-            new IOException("Broken pipe"), "the connection was closed before an answer came"),
+            new ClosedChannelException(), "the connection was closed before a response arrived"),
+        arguments(
+            new IOException("Broken pipe"), "the connection was closed before a response arrived"),
         arguments(
             new IllegalStateException("Executor has been shut down"),
             "kubegraft closed the connection"),
@@ -124,30 +125,30 @@ class PlainWordsTest {
                 "DefaultAuthFuture[ssh-connection]: Failed to get operation result within specified"
                     + " timeout: 10000 msec",
                 new TimeoutException()),
-            "no answer in time"),
+            "no response in time"),
         arguments(
             new SshException("Unable to negotiate key exchange for kex algorithms (client: …)"),
-            "it supports none of the SSH algorithms of kubegraft"),
+            "it supports none of kubegraft's SSH algorithms"),
         arguments(
             new SshException("No more authentication methods available"), "it refused the login"),
         arguments(
             new SshException("Invalid identification: HTTP/1.0 400 Bad Request"),
-            "the program that answers there is not an SSH server"),
+            "the service on that port is not an SSH server"),
         arguments(
             new SshException("Session is being closed"),
-            "the connection was closed before an answer came"),
+            "the connection was closed before a response arrived"),
         arguments(
             new SshException("org.apache.sshd.common.SshException: something of its own"),
             "the SSH connection failed"),
         arguments(new IOException("No space left on device"), "no space is left there"),
-        arguments(new IOException("Disk quota exceeded"), "the disk quota is used up there"),
+        arguments(new IOException("Disk quota exceeded"), "the disk quota is exceeded there"),
         arguments(
             new IOException("/s/kubegraft: Read-only file system"),
             "the file system there is read-only"),
         arguments(new AccessDeniedException("/s"), "permission denied"),
         arguments(
             new FileAlreadyExistsException("/s"), "a file with this name already exists there"),
-        arguments(new NoSuchFileException("/s"), "there is no such file or folder"),
+        arguments(new NoSuchFileException("/s"), "there is no such file or directory"),
         arguments(
             new RemoteException(
                 "k8s-node1", RemoteException.Kind.LOST, "k8s-node1: lost", Next.none()),

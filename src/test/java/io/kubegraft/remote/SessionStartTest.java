@@ -66,8 +66,8 @@ class SessionStartTest {
           .satisfies(
               Told.all(
                   "node1: the login was accepted",
-                  "first connection: no answer within 500 ms",
-                  "second connection: no answer within 1500 ms",
+                  "first connection: no response within 500 ms",
+                  "second connection: no response within 1500 ms",
                   "PAM",
                   "No command was run",
                   "-p " + sshd.port() + " root@127.0.0.1 'systemctl restart systemd-logind'"));

@@ -389,7 +389,7 @@ class SshConfigTest {
 
   private Target resolve(Reader reader, Access access) {
     Optional<Path> ssh = SshConfig.findSsh("/usr/bin:/bin");
-    Assumptions.assumeTrue(reader == Reader.OURS || ssh.isPresent(), "no ssh program");
+    Assumptions.assumeTrue(reader == Reader.OURS || ssh.isPresent(), "does not run an ssh binary");
     return new SshConfig(SshSettings.ofHome(home), reader == Reader.SSH ? ssh : Optional.empty())
         .resolve(access);
   }

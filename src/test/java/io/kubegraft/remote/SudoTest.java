@@ -97,7 +97,7 @@ class SudoTest {
         host ->
             assertThatThrownBy(() -> host.run("true", SOON))
                 .satisfies(SudoTest::isBecome)
-                .satisfies(Told.all("node1", "refused the password", "-K"))
+                .satisfies(Told.all("node1", "rejected the password", "-K"))
                 .hasMessageNotContaining("wrong"));
   }
 
@@ -110,7 +110,7 @@ class SudoTest {
           assertThatThrownBy(() -> host.run("true", SOON)).satisfies(SudoTest::isBecome);
           assertThatThrownBy(() -> host.run("true", SOON))
               .satisfies(SudoTest::isBecome)
-              .satisfies(Told.all("was not tried", "refused it before", "-K"));
+              .satisfies(Told.all("was not tried", "already rejected it", "-K"));
         });
   }
 
@@ -243,7 +243,7 @@ class SudoTest {
         Host host = fleet.host("node1");
         assertThatThrownBy(() -> host.run("true", SOON)).satisfies(Told.all("the password"));
         assertThatThrownBy(() -> host.run("true", SOON))
-            .satisfies(Told.all("not the password, because the host has refused it before"));
+            .satisfies(Told.all("not the password, because the host has already rejected it"));
       }
       assertThat(sshd.log().lines().filter(line -> line.contains("Failed password"))).hasSize(1);
       assertThat(sshd.log()).doesNotContain("Failed keyboard-interactive/pam");

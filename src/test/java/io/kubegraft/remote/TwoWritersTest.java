@@ -64,7 +64,7 @@ class TwoWritersTest {
     assumeTrue(Files.isWritable(Path.of("/run")), "the script keeps a key in /run");
     Files.writeString(folder.resolve("ca.key"), "old");
     String script =
-        Script.of("make keys", "graft/certificates/trust.sh")
+        Script.of("generate keys", "graft/certificates/trust.sh")
             .then("for i in $(seq 10); do key_beside \"$PWD/ca.key\" .$i -algorithm ed25519; done")
             .text();
     ProcessBuilder run = new ProcessBuilder("sh", "-c", script).directory(folder.toFile());

@@ -103,7 +103,7 @@ class UserCertificateTest {
 
     assertThatThrownBy(() -> login(List.of(key), sshd.settings()))
         .satisfies(
-            Told.all("node1", "certificate " + certificate(key), "ran out on 2020-01-02", "new"));
+            Told.all("node1", "certificate " + certificate(key), "expired on 2020-01-02", "new"));
   }
 
   @Test

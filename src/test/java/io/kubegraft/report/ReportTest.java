@@ -236,10 +236,10 @@ class ReportTest {
     assertThat(run.felt()).isNotEmpty();
     assertThat(page)
         .contains(
-            "cut off",
-            "Cut off after",
+            "aborted",
+            "Aborted after",
             "kubegraft apply -i examples/4-add-etcd.ini",
-            "the run did not reach its end");
+            "the run did not finish");
   }
 
   @Test

@@ -86,7 +86,7 @@ class ClusterLockTest {
     ClusterLock two = ClusterLock.acquire(api, time, "two", Optional.of(shown));
 
     assertThat(two.lost()).isEmpty();
-    assertThat(one.lost()).contains("another run has taken over the cluster's lock: two");
+    assertThat(one.lost()).contains("another run has taken over the cluster lock: two");
   }
 
   @Test
@@ -167,7 +167,7 @@ class ClusterLockTest {
     assertThat(lock.lost()).isEmpty();
     pass(ClusterLock.LIFETIME.minus(ClusterLock.RENEWAL));
     assertThat(lock.lost())
-        .contains("the cluster's lock could not be renewed for 60 s: another run may be active");
+        .contains("the cluster lock could not be renewed for 60 s: another run may be active");
   }
 
   @Test

@@ -279,10 +279,10 @@ class RunnerTest {
                 "n9", HostEnd.FAILED));
     assertThat(said())
         .contains(
-            "failed a/n6: n6: the step stopped unexpectedly: unthinkable"
-                + "\nNext: kubegraft apply   # continues from the current state",
-            "failed a/n9: n9: the connection was lost"
-                + "\nNext: kubegraft apply   # continues from the current state",
+            "failed a/n6: n6: the step stopped unexpectedly: unthinkable\nNext: kubegraft apply"
+                + "   # resumes from the current state",
+            "failed a/n9: n9: the connection was lost\nNext: kubegraft apply   # resumes from the"
+                + " current state",
             "failed a/n8: the API is silent\nNext: kubegraft status",
             "skipped b/n6: a/n6 failed");
   }
@@ -352,7 +352,7 @@ class RunnerTest {
     Map<String, HostEnd> ends = runner().run(SmallPlans.of(step("a/n6"), step("b/n6", "a/n6")));
 
     assertThat(said())
-        .contains("done a/n6", "skipped b/n6: the cluster's lock was lost: another run")
+        .contains("done a/n6", "skipped b/n6: the cluster lock was lost: another run")
         .doesNotContain("started b/n6");
     assertThat(ends.get("n6")).isNotEqualTo(HostEnd.GRAFTED);
   }
@@ -488,8 +488,8 @@ class RunnerTest {
     assertThat(said())
         .containsExactly(
             "started a/n6",
-            "failed a/n6: n6: the step stopped unexpectedly: interrupted\n"
-                + "Next: kubegraft apply   # continues from the current state",
+            "failed a/n6: n6: the step stopped unexpectedly: interrupted\nNext: kubegraft apply"
+                + "   # resumes from the current state",
             "skipped b/n6: the run was interrupted");
   }
 
@@ -538,8 +538,7 @@ class RunnerTest {
         step -> works.getOrDefault(step.id(), DONE),
         new Lanes(() -> Duration.ZERO),
         forks,
-        () ->
-            lock.get() ? Optional.empty() : Optional.of("the cluster's lock was lost: another run"),
+        () -> lock.get() ? Optional.empty() : Optional.of("the cluster lock was lost: another run"),
         guard,
         this::told,
         silence);

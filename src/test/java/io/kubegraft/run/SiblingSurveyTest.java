@@ -111,7 +111,7 @@ final class SiblingSurveyTest {
     assertThat(notes(plan))
         .singleElement()
         .asString()
-        .contains("what k8s-node4 has (k8s-node5 did not answer): files: /etc/site.conf");
+        .contains("what k8s-node4 has (k8s-node5 did not respond): files: /etc/site.conf");
     assertThat(PlanFingerprint.of(plan)).isEqualTo(PlanFingerprint.of(before));
   }
 

@@ -144,7 +144,7 @@ class WatchTest {
     assertThat(watch.red())
         .singleElement()
         .asString()
-        .contains("API server of k8s-node2 has answered no read for 3 s");
+        .contains("API server of k8s-node2 has served no read for 3 s");
     assertThat(failures(endpoint(watch, "API server of k8s-node2"))).isPositive();
     assertThat(failures(endpoint(watch, "API server of k8s-node1"))).isZero();
     assertThat(watch.felt().clients()).allMatch(client -> failures(client) == 0);

@@ -58,7 +58,7 @@ class LockingTest extends AgainstFakeApi {
         await()
             .untilAsserted(() ->
                 assertThat(first.lost())
-                    .contains("another run has taken over the cluster's lock: two"));
+                    .contains("another run has taken over the cluster lock: two"));
         try (RunLock second = agreed.acquire("two, run 2")) {
           assertThat(second.lost()).isEmpty();
           assertThat(ClusterLock.atWork(api)).map(ClusterLock.Holder::name).contains("two, run 2");
@@ -133,7 +133,7 @@ class LockingTest extends AgainstFakeApi {
       await()
           .untilAsserted(() ->
               assertThat(first.lost())
-                  .contains("another run has taken over the cluster's lock: two"));
+                  .contains("another run has taken over the cluster lock: two"));
     }
   }
 

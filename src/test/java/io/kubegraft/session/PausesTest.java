@@ -75,7 +75,7 @@ class PausesTest {
           keys.startsWith("^") ? "" + (char) (keys.charAt(1) - '@') : keys + "\n");
 
       assertThat(run.waitFor()).as(Files.readString(screen)).isEqualTo(exit);
-      assertThat(Files.readString(screen).split("you said yes", -1)).hasSize(exit == 0 ? 3 : 2);
+      assertThat(Files.readString(screen).split("confirmed", -1)).hasSize(exit == 0 ? 3 : 2);
     } finally {
       run.descendants().forEach(ProcessHandle::destroyForcibly);
       run.destroyForcibly();

@@ -139,9 +139,10 @@ class SavedPlanTest {
     assertThatThrownBy(() -> new PlanFile(inventory).check())
         .isInstanceOf(InputException.class)
         .hasMessageContaining("it exists, and is not a saved plan");
-    assertThatThrownBy(() -> new PlanFile(folder).check()).hasMessageContaining("it is a folder");
+    assertThatThrownBy(() -> new PlanFile(folder).check())
+        .hasMessageContaining("it is a directory");
     assertThatThrownBy(() -> new PlanFile(folder.resolve("no/plan.json")).check())
-        .hasMessageContaining("there is no folder");
+        .hasMessageContaining("there is no directory");
   }
 
   private static AgreedPlan saved(PlannedStory story) {

@@ -78,7 +78,7 @@ class StepSurveyTest {
 
           assertThat(refused.steps()).isEmpty();
           assertThat(refused.refusals().getFirst().what())
-              .contains("Bob's $(old) copy describes the same pod as " + pod + ".yaml");
+              .contains("Bob's $(old) copy defines the same pod as " + pod + ".yaml");
           Hint advice = refused.refusals().getFirst().next().hints().getFirst();
           host.must(((Hint.OnHost) advice).command(), Duration.ofSeconds(30));
           assertThat(planned(action).steps()).hasSize(1);

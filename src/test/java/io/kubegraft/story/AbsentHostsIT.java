@@ -35,7 +35,7 @@ class AbsentHostsIT {
     awaitReady(lab, "k8s-node5", "True");
     LocalProgram.Ended status = kubegraft.run("status", "-i", INVENTORY);
     assertThat(status.oneLine())
-        .contains("files on k8s-node5: it was not told of new or removed control planes")
+        .contains("files on k8s-node5: it was not updated for new or removed control planes")
         .contains("Next: kubegraft apply -i " + INVENTORY);
 
     kubegraft.apply(0, "-i", INVENTORY);
@@ -56,7 +56,7 @@ class AbsentHostsIT {
         .contains("Drift: in 3 places")
         .contains("local proxy of k8s-node4: it does not list 10.200.70.12")
         .contains("kubelet.service on k8s-node5: it is stopped")
-        .contains("/etc/etcd.env on k8s-node2: its list of members lacks");
+        .contains("/etc/etcd.env on k8s-node2: its member list lacks");
 
     kubegraft.apply(0, "-i", INVENTORY);
 

@@ -205,7 +205,7 @@ class AddWorkerIT {
 
     assertThat(again.exit()).as("%s", again).isEqualTo(4);
     assertThat(again.oneLine())
-        .contains("no longer fits", "no longer needed: k8s-node6: 9 steps")
+        .contains("is out of date", "no longer needed: k8s-node6: 9 steps")
         .contains("kubegraft plan --inventory " + INVENTORY + " --out " + saved());
   }
 

@@ -67,7 +67,7 @@ class AdvisedReadsIT {
       boolean broken = NEVER.contains(ended.exit());
       // What a log says is not what the command says.
       if (broken || (ended.exit() != 0 && !isLog(line) && WRONG.matcher(ended.said()).find())) {
-        wrong.add(line + "\nended with " + ended.exit() + ": " + ended.said());
+        wrong.add(line + "\nexited with " + ended.exit() + ": " + ended.said());
       }
     }
     assertThat(wrong).isEmpty();

@@ -169,7 +169,7 @@ abstract class CareStory {
                 .said())
         .contains("space exceeded");
     assertThat(run(lab, "status").oneLine())
-        .contains("nears its quota", "bricks.example.org", "kubegraft defrag");
+        .contains("is near its quota", "bricks.example.org", "kubegraft defrag");
     backUp(lab);
     lab.kubectl("delete", "configmap", "spare", "--wait=false");
     lab.must(
@@ -221,9 +221,9 @@ abstract class CareStory {
         lab,
         "k8s-node2",
         "sed -i s/RIGHT-VALUE/WRONG-VALUE/ wal/*.wal",
-        "its data are damaged",
+        "its data is corrupt",
         false);
-    rebuild(lab, "k8s-node1", "rm -r ../member", "its data are", true);
+    rebuild(lab, "k8s-node1", "rm -r ../member", "its data is", true);
   }
 
   static void rebuild(Lab lab, String host, String harm, String verdict, boolean killed) {

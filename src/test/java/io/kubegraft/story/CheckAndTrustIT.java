@@ -28,9 +28,9 @@ class CheckAndTrustIT {
     assertThat(check.exit()).as("%s", check).isEqualTo(2);
     assertThat(check.oneLine())
         .contains(Lab.HOSTS)
-        .contains("k8s-node1: is a control plane and a member of etcd of this cluster")
+        .contains("k8s-node1: is a control plane and an etcd member of this cluster")
         .contains("k8s-node4: is a node of this cluster: nothing to check")
-        .contains("3 to fix with --fix, 0 not fit or not reachable, 3 in this cluster already")
+        .contains("3 to fix with --fix, 0 failed or unreachable, 3 in this cluster already")
         .doesNotContain("rm -rf", "kubeadm reset", "systemctl");
     assertThat(lab.openedSince(begin)).containsExactlyElementsOf(Lab.HOSTS);
   }
@@ -92,7 +92,7 @@ class CheckAndTrustIT {
   @ParameterizedTest
   @CsvSource(
       quoteCharacter = '"',
-      value = {"ansible_become_password=amiss, refused the password", "\"\", password"})
+      value = {"ansible_become_password=amiss, rejected the password", "\"\", password"})
   void aSudoThatRefusesIsThatHostsFailure(String variable, String why, Lab lab) {
     lab.blank("k8s-node3");
     Path inventory =

@@ -39,11 +39,13 @@ record CutOffRun(Lab lab, Kubegraft kubegraft, String inventory) {
       String text = step.path("text").asText();
       if (step.path("ending").asText().equals("failed")) {
         assertThat(step.path("host").asText()).isEqualTo("k8s-node2");
-        assertThat(text).contains("k8s-node2").doesNotContain("Exception", "exit status");
+        assertThat(text)
+            .contains("k8s-node2")
+            .doesNotContain("Exception", "exit status", "exited with status");
         if (text.contains("othing was added") || text.contains("removed from etcd again")) {
           assertThat(members).hasSize(1);
         }
-        if (text.contains("is still on etcd's list")) {
+        if (text.contains("is still in etcd's member list")) {
           assertThat(members).hasSize(2);
         }
       }

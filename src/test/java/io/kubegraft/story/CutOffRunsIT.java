@@ -96,7 +96,7 @@ class CutOffRunsIT {
     LocalProgram.Ended second = breaking.await();
     LocalProgram.Ended stopped = first.await();
     assertThat(stopped.exit()).as("%s", stopped).isEqualTo(6);
-    assertThat(stopped.oneLine()).contains("another run has taken over the cluster's lock");
+    assertThat(stopped.oneLine()).contains("another run has taken over the cluster lock");
     assertThat(second.exit()).as("%s", second).isEqualTo(0);
     assertThat(second.oneLine()).contains("The cluster is locked by ", ", last seen ");
     lab.assertInService("k8s-node6");
@@ -117,7 +117,7 @@ class CutOffRunsIT {
 
     assertThat(first.await().exit()).isEqualTo(6);
     assertThat(second.exit()).as("%s", second).isEqualTo(6);
-    assertThat(second.oneLine()).contains("If it is openssl, another run still copies files");
+    assertThat(second.oneLine()).contains("If it is openssl, another run is still copying files");
     assertThat(listens).contains("openssl");
     elsewhere.run("apply", "--yes", "-i", inventory).mustBeOk();
     lab.assertInService("k8s-node6");

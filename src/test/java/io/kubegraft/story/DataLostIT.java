@@ -27,7 +27,7 @@ class DataLostIT {
             + " /var/backups/etcd-2026-01-01_00:00:00/snapshot.db");
     lab.kubectl("create", "configmap", "after", "--from-literal=data=here");
     assertThat(kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory).exit())
-        .as("while etcd has its quorum")
+        .as("while etcd has quorum")
         .isEqualTo(4);
 
     lab.must("k8s-node1", "systemctl stop etcd; rm -r /var/lib/etcd/member");

@@ -157,7 +157,7 @@ class FlavoursIT {
     assertThat(apply.oneLine()).contains("k8s-node2", "disk /var/lib/kubelet", "2 GiB free");
     assertThat(apply.oneLine())
         .contains(
-            "k8s-node3 is left out: it has no IPv4 address", "add an IPv4 address to k8s-node3");
+            "k8s-node3 is skipped: it has no IPv4 address", "add an IPv4 address to k8s-node3");
     assertThat(lab.nodes()).doesNotContain("k8s-node2", "k8s-node3");
     lab.assertInService("k8s-node6");
     assertThat(lab.must("k8s-node6", "grep -c / /proc/swaps || true")).isEqualTo("0\n");

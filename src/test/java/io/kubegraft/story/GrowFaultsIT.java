@@ -45,7 +45,7 @@ class GrowFaultsIT {
       assertNobodyIsAdded(
           lab,
           etcdOnly(),
-          "10.200.70.13:2380 can't be reached from k8s-node1 (no answer within 3 s)");
+          "10.200.70.13:2380 can't be reached from k8s-node1 (no response within 3 s)");
       assertThat(failed(lab)).containsExactly("etcd-preflight/k8s-node3");
     } finally {
       lab.must("k8s-node3", "iptables -D " + rule);
@@ -106,7 +106,7 @@ class GrowFaultsIT {
     assertThat(new GrownCluster(lab).members("k8s-node1")).hasSize(2);
     LocalProgram.Ended status = kubegraft.run("status", "-i", etcdOnly());
     assertThat(status.exit()).as("%s", status).isEqualTo(4);
-    assertThat(status.out()).contains("Unfinished", "kubegraft apply continues from there");
+    assertThat(status.out()).contains("Unfinished", "kubegraft apply resumes from there");
     try (Oracle _ = Oracle.ofEtcd(lab)) {
       kubegraft.run("apply", "--yes", "-i", etcdOnly()).mustBeOk();
     }

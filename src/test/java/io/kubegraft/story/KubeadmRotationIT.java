@@ -50,14 +50,14 @@ class KubeadmRotationIT extends RotationStory {
     Lab.until("a silent node", Duration.ofMinutes(3), () -> !lab.ready(OFF).equals("True"));
     assertThat(kubegraft.run(certs("rotate", "ca", "--plan")).oneLine())
         .contains("--without " + OFF)
-        .doesNotContain("begin round 2");
+        .doesNotContain("start round 2");
 
     useAnotherCa(lab, "--without", OFF);
     dropTheOldCa(lab, "--without", OFF);
 
     lab.on(OFF);
     assertThat(kubegraft.run("status", "-i", inventory()).oneLine())
-        .contains("has ended without " + OFF);
+        .contains("finished without " + OFF);
     kubegraft.run(certs("rotate", "ca", "--finish", "--yes")).mustBeOk();
     assertWorks(lab);
   }
@@ -74,7 +74,7 @@ class KubeadmRotationIT extends RotationStory {
     for (String what : List.of("encryption-key", "ca")) {
       kubegraft.run(certs("rotate", what, "--yes")).mustBeOk();
       assertThat(List.of(storedBy(lab), sh(lab, cas))).isNotEqualTo(List.of("key1", ca));
-      kubegraft.run(certs("rotate", what, "--back", "--yes")).mustBeOk();
+      kubegraft.run(certs("rotate", what, "--rollback", "--yes")).mustBeOk();
       kubegraft.run(certs("rotate", what, "--finish", "--yes")).mustBeOk();
     }
 
@@ -146,7 +146,7 @@ class KubeadmRotationIT extends RotationStory {
     sh(
         lab,
         "sed -i '/--cluster-signing-.*-file/d' /etc/kubernetes/manifests/kube-controller-manager.yaml");
-    String[] renew = certs("renew", "--valid-for=2y", "--requests", folder.toString(), "--yes");
+    String[] renew = certs("renew", "--valid-for=2y", "--csr-dir", folder.toString(), "--yes");
     String served =
         "openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -serial";
 

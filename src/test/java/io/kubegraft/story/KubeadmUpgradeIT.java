@@ -62,7 +62,7 @@ class KubeadmUpgradeIT {
     edits.make(() -> kubegraft.run(upgrade()));
     String before = state(lab);
 
-    LocalProgram.Ended stopped = kubegraft.run(upgrade("--check", "/bin/false"));
+    LocalProgram.Ended stopped = kubegraft.run(upgrade("--health-check", "/bin/false"));
 
     assertThat(stopped.exit()).as("%s", stopped).isEqualTo(6);
     edits.assertNamedIn(stopped);
@@ -80,7 +80,7 @@ class KubeadmUpgradeIT {
 
       assertThat(failed.oneLine())
           .as("%s", failed)
-          .contains("did not come up as v3.6", "ends after each start", "Rolled back to etcd")
+          .contains("did not start as v3.6", "exits after each start", "Rolled back to etcd")
           .contains("flag provided but not defined: -enable-v2");
     }
     changeEtcd(lab, "/--enable-v2/d");
@@ -138,7 +138,7 @@ class KubeadmUpgradeIT {
     lab.kubectl("-n", "kube-system", "set", "image", "daemonset/kube-proxy", "*=" + oldKubeProxy);
     lab.kubectl("-n", "kube-system", "rollout", "status", "daemonset/kube-proxy", "--timeout=3m");
 
-    kubegraft.killedAt("control-plane", "new pods of kube-proxy", upgrade());
+    kubegraft.killedAt("control-plane", "new kube-proxy pods", upgrade());
     LocalProgram.Ended failed = kubegraft.run(upgrade());
 
     assertThat(failed.oneLine())

@@ -51,6 +51,6 @@ class KubesprayCareIT extends CareStory {
     lab.must(
         "k8s-node3",
         "f=/var/lib/etcd/member/snap/db; for at in $(grep -abo RIGHT-VALUE $f | cut -d : -f 1); do printf WRONG | dd of=$f bs=1 seek=$at conv=notrunc; done");
-    rebuild(lab, "k8s-node3", "", "its data differ", false);
+    rebuild(lab, "k8s-node3", "", "its data differs", false);
   }
 }

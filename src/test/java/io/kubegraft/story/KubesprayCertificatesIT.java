@@ -24,9 +24,7 @@ class KubesprayCertificatesIT extends CertificateStory {
     Kubegraft kubegraft = new Kubegraft(lab, here);
     String saved = here.resolve("name.plan").toString();
 
-    kubegraft
-        .run(certs("renew", "--add-name=api.example.org", "--plan", "--out", saved))
-        .mustBeOk();
+    kubegraft.run(certs("renew", "--add-san=api.example.org", "--plan", "--out", saved)).mustBeOk();
     kubegraft.run("apply", saved).mustBeOk();
 
     assertThat(

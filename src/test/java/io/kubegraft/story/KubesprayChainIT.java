@@ -100,7 +100,7 @@ class KubesprayChainIT {
     // Six hosts share the processors: a request that takes 2 s has not failed.
     Kubegraft.Watched apply;
     try (Traffic _ = new Traffic(lab, state)) {
-      apply = kubegraft.apply(0, saved(), "--timeout-factor=3");
+      apply = kubegraft.apply(0, saved(), "--timeout-factor=3", "-v");
     }
     report = apply.ended().out();
 

@@ -81,7 +81,7 @@ final class LeavingWorkers {
 
     whenAPodGoes(lab, "k8s-node4", "systemctl is-active --quiet kubelet || exec sleep 600");
     assertThat(remove(lab, "k8s-node4").mustBeOk().replaceAll("\\s+", " "))
-        .contains("removed without the plugin", "default/shipper-", "no answer in time");
+        .contains("removed without the plugin", "default/shipper-", "no response in time");
     assertClean(lab, "k8s-node4");
   }
 

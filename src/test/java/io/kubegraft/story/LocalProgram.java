@@ -52,7 +52,7 @@ final class LocalProgram {
     @Override
     public String toString() {
       return String.join(" ", command)
-          + "\nended with "
+          + "\nexited with "
           + exit
           + "\n--- out\n"
           + out

@@ -21,7 +21,7 @@ record NextMinor(Lab lab, Kubegraft kubegraft, String minor, Path releases, Stri
         List.of(
             "upgrade",
             "--to=" + minor,
-            "--programs=" + releases,
+            "--artifacts=" + releases,
             "--accept-pending",
             "--yes",
             "-i",

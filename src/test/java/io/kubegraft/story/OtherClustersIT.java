@@ -144,7 +144,7 @@ class OtherClustersIT {
     String four = controlPlanes("k8s-node1", "k8s-node2", "k8s-node3", "k8s-node6");
     String[] replace = {"replace", "k8s-node1", "k8s-node6", "--yes", "-i", four};
     assertThat(kubegraft.run(replace).oneLine())
-        .contains("leads to 10.200.70.11, which is removed");
+        .contains("resolves to 10.200.70.11, which is being removed");
     nameLeadsTo(lab, "10.200.70.12");
     try (Oracle _ = new Oracle(lab)) {
       new Kills(KillPoints.STACKED_REPLACEMENT, kubegraft, elsewhere).until(replace);
@@ -166,12 +166,12 @@ class OtherClustersIT {
   private static void itGetsAnEndpoint(
       Lab lab, Kubegraft kubegraft, Kubegraft elsewhere, String inventory) {
     assertThat(kubegraft.run("plan", "-i", inventory).oneLine())
-        .contains("the cluster's API has no address of its own", "kubegraft endpoint ");
+        .contains("the cluster has no control plane endpoint", "kubegraft endpoint ");
     String[] endpoint = {"endpoint", "k8s-api.lab:6443", "--yes", "-i", inventory};
     nameLeadsTo(lab, "10.200.70.11");
     // As with a load balancer that leads no host back to itself.
     lab.must("k8s-node1", "sed -i 's/.* k8s-api.lab/10.200.70.14 k8s-api.lab/' /etc/hosts");
-    assertThat(kubegraft.run(endpoint).oneLine()).contains("from k8s-node1", "(hairpin)");
+    assertThat(kubegraft.run(endpoint).oneLine()).contains("from k8s-node1", "(hairpinning)");
 
     nameLeadsTo(lab, "10.200.70.11");
     try (Oracle _ = new Oracle(lab)) {
@@ -189,7 +189,8 @@ class OtherClustersIT {
     assertThat(kubegraft.run(apply).oneLine())
         .contains("The etcd member at https://10.200.70.13:2380 was removed again");
     assertThat(kubegraft.journal())
-        .anyMatch(line -> line.path("text").asText().contains("no vote until it has all data"));
+        .anyMatch(
+            line -> line.path("text").asText().contains("is a learner until it has caught up"));
     lab.must("k8s-node3", "iptables -D " + rule);
 
     String theirs = lab.must("k8s-node2", "tar -C /etc/kubernetes -cz pki | base64 -w0");

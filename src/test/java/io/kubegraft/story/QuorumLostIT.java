@@ -52,7 +52,7 @@ class QuorumLostIT {
 
     assertThat(status.exit()).as("%s", status).isEqualTo(4);
     assertThat(status.out())
-        .contains("read through k8s-node2", "none may fail", "k8s-node1 did not answer");
+        .contains("read through k8s-node2", "none may fail", "k8s-node1 did not respond");
     assertThat(status.said()).doesNotContainPattern(NO_WORDS);
   }
 
@@ -75,11 +75,11 @@ class QuorumLostIT {
       assertThat(ended.oneLine())
           .as("%s", ended)
           .contains(
-              "etcd has lost its quorum",
+              "etcd has lost quorum",
               "1 of 3 voters is up (quorum: 2)",
               "k8s-node2: up",
-              "switch on k8s-node1, k8s-node3",
-              "etcd needs 1 more member for its quorum")
+              "power on k8s-node1, k8s-node3",
+              "etcd needs 1 more member for quorum")
           .doesNotContainPattern(NO_WORDS);
     }
     Lab.until(
@@ -102,7 +102,7 @@ class QuorumLostIT {
 
     assertThat(status.exit()).as("%s", status).isEqualTo(4);
     assertThat(status.oneLine())
-        .contains("can't be reached", "k8s-node1:", "k8s-node2:", "k8s-node3:", "switch on")
+        .contains("can't be reached", "k8s-node1:", "k8s-node2:", "k8s-node3:", "power on")
         .doesNotContainPattern(NO_WORDS);
   }
 
@@ -130,7 +130,7 @@ class QuorumLostIT {
         new Kubegraft(lab, state).run("recover", "--confirm", "k8s-node1", "-i", INVENTORY);
 
     assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
-    assertThat(refused.out()).contains("etcd has its quorum, so there is nothing to recover");
+    assertThat(refused.out()).contains("etcd has quorum, so there is nothing to recover");
   }
 
   @Test
@@ -155,7 +155,7 @@ class QuorumLostIT {
     assertThat(recovered.exit()).as("%s", recovered).isEqualTo(0);
     assertThat(recovered.out().replaceAll("\\s+", " "))
         .contains(
-            "k8s-node2, k8s-node3 must be off for good",
+            "k8s-node2, k8s-node3 must stay off permanently",
             "etcd1 is the only member",
             "kubegraft remove k8s-node2 k8s-node3 --offline",
             "kubegraft apply")

@@ -33,17 +33,16 @@ class RebootIT {
     String said;
     try (Oracle _ = new Oracle(lab)) {
       said =
-          run(lab, "reboot", "--yes", "--at-once", "2", "--run", "echo patched $(hostname)")
+          run(lab, "reboot", "--yes", "--max-unavailable", "2", "--run", "echo patched $(hostname)")
               .mustBeOk();
     }
 
-    System.out.println(said.substring(said.lastIndexOf("API client")));
     assertThat(lab.onAll("cat /proc/sys/kernel/random/boot_id")).doesNotContainAnyElementsOf(boots);
     assertThat(lab.must("k8s-node5", "cat /var/log/kubegraft/run-*.log"))
         .isEqualTo("patched k8s-node5\n");
     for (String client : List.of("API", "etcd")) {
-      assertThat(said.replaceAll("READS|WRITES|FAILED|STALL", "").replaceAll("\\s+", " "))
-          .containsPattern(client + " client with failover [1-9]\\d* 0 [\\d.]+ m?s [1-9]\\d* 0 ");
+      assertThat(said.replaceAll("\\s+", " "))
+          .containsPattern(client + " client with failover: 0 of [1-9]\\d* failed");
     }
     assertThat(lab.kubectl("get", "nodes,configmaps", "-n", "kube-system"))
         .doesNotContain("SchedulingDisabled", "kubegraft");
@@ -59,10 +58,10 @@ class RebootIT {
             "touch /run/reboot-required /root/boots; printf '[Service]\\nExecStart=sh -c \"echo >>/root/boots\"\\n[Install]\\nWantedBy=multi-user.target\\n' >/etc/systemd/system/count.service; systemctl enable count"));
     assertThat(
             run(lab, "reboot", "k8s-node5", "--yes", "--run", "echo no mirror; exit 9").oneLine())
-        .contains("exit status 9", "no mirror");
+        .contains("exited with status 9", "no mirror");
     LocalProgram.Ended hanging =
         run(lab, "reboot", "k8s-node5", "--yes", "--run", "sleep 600", "--run-timeout", "2");
-    assertThat(hanging.oneLine()).contains("still runs");
+    assertThat(hanging.oneLine()).contains("is still running");
     lab.follow(hanging, "systemctl stop kubegraft-run");
     lab.must("k8s-node5", "systemctl disable kubelet");
     lab.follow(run(lab, "reboot", "--if-required", "--yes"), "systemctl enable kubelet");

@@ -76,7 +76,7 @@ abstract class RotationStory {
     assertThat(answerTo(lab, "--cert /root/before.pem")).isEqualTo("200");
     assertThat(kubegraft.run("status", "-i", inventory()).oneLine())
         .contains("certs rotate ca --finish");
-    assertThat(kubegraft.run(certs("renew", "--add-name=api.example.org", "--yes")).oneLine())
+    assertThat(kubegraft.run(certs("renew", "--add-san=api.example.org", "--yes")).oneLine())
         .contains("must be finished first");
   }
 

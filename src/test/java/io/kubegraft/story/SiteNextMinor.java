@@ -103,7 +103,7 @@ record SiteNextMinor(
     try (Oracle _ = new Oracle(lab)) {
       lab.must("k8s-node2", V2 + "theirs -X PUT -d value=1");
       LocalProgram.Ended stopped = kubegraft.run(upgrade);
-      assertThat(stopped.oneLine()).contains("has keys of version 2 of etcd's API");
+      assertThat(stopped.oneLine()).contains("has etcd v2 keys");
       assertThat(lab.shell(stopped.advice("ETCDCTL_API=2"))).isEqualTo("/theirs\n");
 
       // With the API off, the keys are still in the members' data.
@@ -117,8 +117,7 @@ record SiteNextMinor(
 
       assertThat(failed.oneLine())
           .as("%s", failed)
-          .contains(
-              "etcd1 on k8s-node1 did not come up as v3.6", "Rolled back to etcd", "Nonsense");
+          .contains("etcd1 on k8s-node1 did not start as v3.6", "Rolled back to etcd", "Nonsense");
       assertThat(kubegraft.journal())
           .anyMatch(line -> line.path("text").asText().contains("to shorten its log"));
       assertThat(lab.must("k8s-node1", "etcd --version")).contains("etcd Version: 3.5");
@@ -206,7 +205,7 @@ record SiteNextMinor(
 
     lab.kubectl("delete", "pdb", "pinned");
     assertThat(held.exit()).as("%s", held).isIn(5, 6);
-    assertThat(held.oneLine()).contains("k8s-node5 keeps its kubelet, and takes pods again");
+    assertThat(held.oneLine()).contains("k8s-node5 keeps its kubelet, and accepts pods again");
     assertThat(lab.kubectl("get", "node", "k8s-node5", "-o", "jsonpath={.spec.unschedulable}"))
         .isEmpty();
   }
@@ -273,7 +272,7 @@ record SiteNextMinor(
             "upgrade",
             "--to",
             MINOR,
-            "--programs",
+            "--artifacts",
             releases.toString(),
             "--delete-emptydir-data",
             "-i",

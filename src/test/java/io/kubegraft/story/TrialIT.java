@@ -91,14 +91,14 @@ class TrialIT {
 
     assertThat(ended(6, "apply", "--yes", "-i", GROWN))
         .contains(
-            "k8s-node6 has failed its trial, and keeps the taint",
+            "k8s-node6 failed its smoke test, and keeps the taint",
             "53/udp from a pod on k8s-node6",
             "are lost from k8s-node6 (10.200.70.16) to k8s-node4 (10.200.70.14); the other direction is open",
             "KG-TRIAL");
     assertThat(lab.taints("k8s-node6")).contains("kubegraft.io/grafting");
 
     drop();
-    assertThat(ended(0, "apply", "--yes", "-i", GROWN)).contains("trial passed");
+    assertThat(ended(0, "apply", "--yes", "-i", GROWN)).contains("smoke test passed");
     lab.assertInService("k8s-node6");
 
     // The same node once more, as a run leaves it that was killed before its trial.
@@ -107,9 +107,10 @@ class TrialIT {
     assertThat(ended(6, "apply", "--yes", "-i", GROWN))
         .contains(
             "failed calling webhook \"pods.closed.example\"",
-            "in a dry run the cluster refuses",
-            "kubegraft apply --skip-trial");
-    assertThat(ended(0, "apply", "--skip-trial", "--yes", "-i", GROWN)).contains("no trial");
+            "in a dry run the cluster rejects",
+            "kubegraft apply --skip-smoke-test");
+    assertThat(ended(0, "apply", "--skip-smoke-test", "--yes", "-i", GROWN))
+        .contains("no smoke test");
     lab.assertInService("k8s-node6");
   }
 
@@ -125,7 +126,7 @@ class TrialIT {
     assertThat(ended(4, "verify", "k8s-node5", "-i", START))
         .contains(
             "10250/tcp from k8s-node1 (10.200.70.11) to k8s-node5 (10.200.70.15)",
-            "1500 bytes; the largest that arrives whole has 1450 bytes");
+            "1500 bytes; the largest that arrives intact has 1450 bytes");
 
     // As a NetworkPolicy that lets nothing in would.
     drop(PODS + " tcp dport 9");

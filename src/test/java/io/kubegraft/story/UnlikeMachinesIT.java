@@ -64,7 +64,7 @@ class UnlikeMachinesIT {
     assertThat(apply.opened()).containsExactly("k8s-node1", "k8s-node4", "k8s-node5", NODE);
     apply.opened().forEach(host -> assertNoTraceOfThePassword(lab, host));
     assertThat(kubegraft.journal().toString())
-        .containsPattern("the package manager is in use: apt-get, process \\d+");
+        .containsPattern("the package manager is locked: apt-get, process \\d+");
     assertThat(lab.must(NODE, "command -v iptables && getent hosts " + NODE)).contains(NODE);
     assertThat(lab.must(NODE, "containerd config dump | grep '^root'"))
         .contains("/data/containerd");

@@ -64,7 +64,7 @@ class CheckTextTest {
 
     Golden.check("check", text);
     Golden.check("check-40", CheckText.render(hosts(), new Look(40, false, true)));
-    assertThat(text).endsWith("5 hosts: 2 fit, 1 to fix with --fix, 2 not fit or not reachable\n");
+    assertThat(text).endsWith("5 hosts: 2 ready, 1 to fix with --fix, 2 failed or unreachable\n");
     assertThat(text.lines()).allMatch(line -> Columns.width(line) <= 80);
   }
 
@@ -165,7 +165,7 @@ class CheckTextTest {
         .contains("  ! not fixed: kubelet is active\n")
         .contains("k8s-node6: failed\n  ✘ k8s-node6: mending broke off\n")
         .contains("    Next: kubegraft check k8s-node6\n")
-        .endsWith("2 hosts: 0 fit, 1 to fix with --fix, 1 not fit or not reachable\n");
+        .endsWith("2 hosts: 0 ready, 1 to fix with --fix, 1 failed or unreachable\n");
     JsonNode node = new ObjectMapper().readTree(CheckText.json(hosts, Operator.unknown()));
     assertThat(node.at("/hosts/0/notMended").asText()).isEqualTo("kubelet is active");
     assertThat(node.at("/hosts/0/mended")).isEmpty();
@@ -183,8 +183,8 @@ class CheckTextTest {
             """
             k8s-node4: is a node of this cluster: nothing to check
 
-            1 host: 0 fit, 0 to fix with --fix, 0 not fit or not reachable, 1 in this
-            cluster already
+            1 host: 0 ready, 0 to fix with --fix, 0 failed or unreachable, 1 in this cluster
+            already
             """);
     JsonNode json = new ObjectMapper().readTree(CheckText.json(hosts, Operator.unknown()));
     assertThat(json.at("/hosts/0/inCluster").asText()).isEqualTo("is a node of this cluster");

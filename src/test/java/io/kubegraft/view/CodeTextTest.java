@@ -26,7 +26,7 @@ class CodeTextTest {
   @Test
   void aCodeIsExplainedWithinTheWidth() {
     assertThat(CodeText.one(Code.ETCD_LEFTOVER, Look.plain()))
-        .startsWith("KG-ETCD-LEFTOVER: The host has data of an etcd member.\n\n")
+        .startsWith("KG-ETCD-LEFTOVER: The host has etcd member data.\n\n")
         .satisfies(text -> assertThat(text.lines()).allMatch(line -> line.length() <= 80));
   }
 

@@ -76,7 +76,7 @@ public final class Vitals {
 
   public static ControlPlaneProof troubled() {
     return new ControlPlaneProof(
-        Optional.of(etcd(new Health.Unhealthy("it does not answer: connection refused"))),
+        Optional.of(etcd(new Health.Unhealthy("it does not respond: connection refused"))),
         Map.of("91bc3c398fb3c141", Duration.ofMillis(3)),
         Optional.of(List.of(server(1, 1), server(2, 1, 2))),
         Optional.of(

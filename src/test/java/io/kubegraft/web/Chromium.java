@@ -138,7 +138,9 @@ public final class Chromium implements AutoCloseable {
     } catch (IOException e) {
       complaints.add("the browser's answer can't be read: " + e.getMessage());
     }
-    asked.values().forEach(answer -> answer.completeExceptionally(new IOException("it has ended")));
+    asked
+        .values()
+        .forEach(answer -> answer.completeExceptionally(new IOException("it has finished")));
   }
 
   private void heard(JsonNode message) {

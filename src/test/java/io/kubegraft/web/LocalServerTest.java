@@ -101,7 +101,7 @@ class LocalServerTest {
     HttpResponse<String> answer = get(at("/"));
 
     assertThat(answer.statusCode()).isEqualTo(403);
-    assertThat(answer.body()).contains("Open the complete address");
+    assertThat(answer.body()).contains("Open the full URL");
     assertThat(answer.headers().map()).doesNotContainKey("set-cookie");
   }
 

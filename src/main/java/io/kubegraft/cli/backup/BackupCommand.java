@@ -37,54 +37,54 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "backup",
     description = {
-      "Write etcd's data, and the keys and settings of the control planes, into one encrypted file on this machine. It counts only after a trial restore.",
-      "Changes nothing in the cluster, and asks for no confirmation."
+      "Write an encrypted backup, and test-restore it.",
+      "The backup is one file on this machine, with etcd's data and the control planes'"
+          + " keys and configuration. The cluster is not changed, so there is no prompt."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the backup is made and tried; --verify: it is whole",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "4:refused; --verify: it is damaged, or can't be opened",
-      "5:the backup is made, without the files of some hosts",
+      "0:the backup was written and test-restored; --verify: it is intact",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
+      "4:refused; --verify: it is corrupt, or can't be opened",
+      "5:the backup was written, without the files of some hosts",
       "6:failed: no older backup was deleted",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # With a password that is asked for",
+      "  # Prompt for a password",
       "  kubegraft backup --into backups -i inventory.ini",
-      "  # Every night, for a public key",
+      "  # Nightly, encrypted to a public key",
       "  kubegraft backup --into backups --keep 14 --recipient ops.asc -i inventory.ini",
-      "  # Is it whole, and what is in it",
+      "  # Check a backup, and show its contents",
       "  kubegraft backup --verify backups/FILE.tar.gpg"
     })
 public final class BackupCommand implements Callable<Integer>, PlanningCommand {
-  @Option(
-      names = "--into",
-      paramLabel = "FOLDER",
-      description = "Write the backup into this folder.")
+  @Option(names = "--into", paramLabel = "DIR", description = "Write the backup to this directory.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
       names = "--keep",
       paramLabel = "N",
       converter = SshOptions.WholeNumber.class,
-      description = "Afterwards delete all but the newest N backups of this cluster there.")
+      description =
+          "Afterwards, delete all but the newest N backups of this cluster in that directory.")
   private Optional<Integer> keep = Optional.empty();
 
   @Option(
       names = "--recipient",
       paramLabel = "FILE",
       description =
-          "Encrypt for the public keys in this file, as `gpg --export` writes it, and not with a password. May be given more than once.")
+          "Encrypt to the public keys in this file (from `gpg --export`) instead of with a"
+              + " password. Repeatable.")
   private List<Path> recipients = List.of();
 
   @Option(
       names = "--verify",
       paramLabel = "FILE",
-      description = "Read this backup to its end, and show what is in it. Needs no cluster.")
+      description = "Check the integrity of this backup, and show its contents. Needs no cluster.")
   private Optional<Path> verified = Optional.empty();
 
   @Mixin private BackupKeyOptions keys = new BackupKeyOptions();
@@ -105,7 +105,7 @@ public final class BackupCommand implements Callable<Integer>, PlanningCommand {
     Path into =
         folder.orElseThrow(() ->
             new InputException(
-                "say where the backup goes (--into FOLDER), or which one to check (--verify FILE)",
+                "specify where to write the backup (--into DIR), or which one to check (--verify FILE)",
                 Next.kubegraft("backup --into backups")));
     keep.ifPresent(count -> TurnOptions.positive("--keep", count));
     BackupFolder.room(into);
@@ -129,8 +129,8 @@ public final class BackupCommand implements Callable<Integer>, PlanningCommand {
     }
     if (folder.isPresent() || keep.isPresent() || !recipients.isEmpty()) {
       throw new InputException(
-          "--verify only reads a backup; a new one is always tried",
-          Next.words("leave out --verify, or --into, --keep and --recipient"));
+          "--verify only reads an existing backup; a new one is always test-restored",
+          Next.words("omit --verify, or --into, --keep and --recipient"));
     }
     BackupContents backup = BackupReader.inspect(verified.get(), keys.toOpen(verified.get()));
     output.print(format ->

@@ -24,16 +24,17 @@ final class BackupKeyOptions {
       names = "--password-file",
       paramLabel = "FILE",
       description =
-          "The first line of this file is the backup's password (default: "
+          "Read the backup's password from the first line of this file (default: "
               + VARIABLE
-              + ", or it is asked for).")
+              + ", or a prompt).")
   private Optional<Path> passwordFile = Optional.empty();
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
       description =
-          "Open the backup with this secret key, as `gpg --export-secret-keys` writes it. The password is then the key's.")
+          "Decrypt the backup with this secret key (from `gpg --export-secret-keys`). The"
+              + " password is then the key's passphrase.")
   private Optional<Path> secretKey = Optional.empty();
 
   /// Nobody is asked for the password of a file that is not there.
@@ -42,8 +43,8 @@ final class BackupKeyOptions {
       throw new InputException(
           file
               + (Files.isDirectory(file)
-                  ? " is a folder: name a backup in it"
-                  : " is no file that you may read"),
+                  ? " is a directory: name a backup file in it"
+                  : " is not a readable file"),
           Next.here(
               "ls -l "
                   + Shell.word(
@@ -58,7 +59,7 @@ final class BackupKeyOptions {
   BackupKey toWrite(List<Path> recipients) {
     if (secretKey.isPresent() || (passwordFile.isPresent() && !recipients.isEmpty())) {
       throw new InputException(
-          "a new backup has either a password or --recipient, and --key only opens one",
+          "a new backup needs either a password or --recipient; --key only decrypts one",
           Next.here("kubegraft backup --help"));
     }
     return recipients.isEmpty()
@@ -85,8 +86,8 @@ final class BackupKeyOptions {
         || password.length() > LONGEST
         || password.chars().anyMatch(sign -> sign == 0xFFFD || (sign < ' ' && sign != '\t'))) {
       throw new InputException(
-          "the backup's password must be one line of text, of 1 to " + LONGEST + " signs",
-          Next.words("put it into a file in UTF-8, and name that with --password-file"));
+          "the backup's password must be one line of text, of 1 to " + LONGEST + " characters",
+          Next.words("save it in a UTF-8 file, and pass that with --password-file"));
     }
     return password;
   }
@@ -120,7 +121,7 @@ final class BackupKeyOptions {
     String password = Consoles.password(console, "Backup password: ").map(String::new).orElse("");
     if (twice
         && !password.equals(
-            Consoles.password(console, "The same again: ").map(String::new).orElse(""))) {
+            Consoles.password(console, "Repeat the password: ").map(String::new).orElse(""))) {
       throw new InputException("the two passwords differ", Next.kubegraft("apply"));
     }
     return password;

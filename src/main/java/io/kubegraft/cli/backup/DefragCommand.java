@@ -22,25 +22,25 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "defrag",
     description = {
-      "Compact etcd, defragment one member after the other, and clear the alarm NOSPACE.",
+      "Compact and defragment etcd, and clear the NOSPACE alarm.",
       "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some members are done: run it again",
+      "5:some members were defragmented: run it again",
       "6:failed: run it again",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show how full each member is, and what would be done",
       "  kubegraft defrag -i inventory.ini --plan",
-      "  # Do it, also when etcd takes no writes any more",
+      "  # Defragment; also works when etcd rejects writes",
       "  kubegraft defrag -i inventory.ini"
     })
 public final class DefragCommand implements Callable<Integer>, PlanningCommand {

@@ -26,28 +26,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "recover",
     description = {
-      "Recover a cluster whose etcd has lost its quorum for good: from a surviving member, or from"
-          + " a snapshot.",
-      "Shows what is left and the plan, and asks for the name of the host first."
+      "Recover from a permanent loss of etcd quorum.",
+      "Uses a surviving member or a snapshot. Shows what survived and the plan, and asks"
+          + " you to type the host's name."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the cluster works again",
-      "2:--plan --detailed-exitcode: there is a way",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "2:--plan --detailed-exitcode: recovery is possible",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:partly done: the message shows what failed; run it again",
+      "5:partial success: the message shows what failed; run it again to resume",
       "6:failed: run it again",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show what is left, and which way is open",
+      "  # Show what survived, and how it can be recovered",
       "  kubegraft recover -i inventory.ini --plan",
-      "  # Show it, ask, and do it",
+      "  # Show the plan, confirm, and apply it",
       "  kubegraft recover -i inventory.ini",
-      "  # In a pipeline: etcd will live on k8s-node2, all others are off for good",
+      "  # In a pipeline: recover etcd on k8s-node2; all other members are permanently lost",
       "  kubegraft recover -i inventory.ini --confirm k8s-node2"
     })
 public final class RecoverCommand implements Callable<Integer>, PlanningCommand {
@@ -62,7 +62,8 @@ public final class RecoverCommand implements Callable<Integer>, PlanningCommand 
       names = "--backup",
       paramLabel = "FILE",
       description =
-          "If no member's data are left, restore this file of `kubegraft backup`, and no snapshot of a host.")
+          "If no member has its data, restore this `kubegraft backup` file instead of a"
+              + " snapshot from a host.")
   private Optional<Path> backup = Optional.empty();
 
   @Mixin private BackupKeyOptions keys = new BackupKeyOptions();

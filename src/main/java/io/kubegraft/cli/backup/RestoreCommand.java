@@ -34,29 +34,30 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restore",
     description = {
-      "Take the cluster back to the time of a backup, whether it works or not. The present is saved in a backup first.",
-      "Shows what would vanish and return, and asks for the cluster's name."
+      "Restore the cluster from a backup.",
+      "Works whether the cluster is up or down, and backs up the current state first. Shows"
+          + " which objects would be lost or come back, and asks you to type the cluster's name."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the cluster is as it was then",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:the cluster was restored",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused, or the backup can't be opened: nothing was changed",
-      "5:partly done: the message shows what is left",
+      "5:partial success: the message shows what remains",
       "6:failed: run it again",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show what would vanish and return",
+      "  # Show which objects would be lost or come back",
       "  kubegraft restore backups/FILE.tar.gpg -i inventory.ini --plan",
-      "  # Do it, also after an interrupted run",
+      "  # Apply it, or resume an interrupted run",
       "  kubegraft restore backups/FILE.tar.gpg -i inventory.ini"
     })
 public final class RestoreCommand implements Callable<Integer>, PlanningCommand {
-  @Parameters(paramLabel = "FILE", description = "A file of `kubegraft backup`.")
+  @Parameters(paramLabel = "FILE", description = "A file written by `kubegraft backup`.")
   private Path file = Path.of("");
 
   @Mixin private ConfirmOptions run = new ConfirmOptions();
@@ -64,13 +65,13 @@ public final class RestoreCommand implements Callable<Integer>, PlanningCommand 
 
   @Option(
       names = "--into",
-      paramLabel = "FOLDER",
-      description = "Where the backup of the present goes (default: beside FILE).")
+      paramLabel = "DIR",
+      description = "Directory for the backup of the current state (default: that of FILE).")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
       names = "--no-undo",
-      description = "Make no backup of the present. The members' data are still moved aside.")
+      description = "Don't back up the current state. The members' data is still moved aside.")
   private boolean noUndo;
 
   @Mixin private BackupKeyOptions keys = new BackupKeyOptions();

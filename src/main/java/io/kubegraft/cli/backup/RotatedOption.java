@@ -19,7 +19,8 @@ final class RotatedOption {
       names = "--accept-rotated",
       paramLabel = "KEY",
       description =
-          "Continue although this was rotated since the backup: ca, etcd-ca, front-proxy-ca, service-account-key or encryption-key. May be given more than once.")
+          "Continue although this was rotated after the backup: ca, etcd-ca, front-proxy-ca,"
+              + " service-account-key or encryption-key. Repeatable.")
   private List<String> accepted = List.of();
 
   /// Reads the whole file.

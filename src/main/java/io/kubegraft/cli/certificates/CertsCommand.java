@@ -29,25 +29,26 @@ import picocli.CommandLine.Option;
 @Command(
     name = "certs",
     description = {
-      "List the certificates of all hosts, and when they expire.",
-      "Reads over SSH, so it works while the API is down. Changes nothing."
+      "List, renew and rotate certificates.",
+      "Without a subcommand, lists the certificates of all hosts and when they expire."
+          + " Reads over SSH, so it works while the API is down."
     },
     mixinStandardHelpOptions = true,
     subcommands = {CertsRenewCommand.class, CertsRotateCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:none has expired",
-      "2:--expiring: some must be renewed within that time",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "2:--expiring: some need renewal within that time",
+      "3:invalid inventory or command line; no host was contacted",
       "4:some have expired, a host or a file can't be read, or a clock is wrong"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # All of them",
       "  kubegraft certs -i inventory.ini",
-      "  # For monitoring: only what ends within 30 days, and an exit code",
+      "  # For monitoring: only what expires within 30 days, and an exit code",
       "  kubegraft certs -i inventory.ini --expiring 30d",
-      "  # Renew them, also if they have expired",
+      "  # Renew them, even if they have expired",
       "  kubegraft certs renew -i inventory.ini"
     })
 public final class CertsCommand implements Callable<Integer>, InventoryCommand {
@@ -64,7 +65,7 @@ public final class CertsCommand implements Callable<Integer>, InventoryCommand {
       names = "--expiring",
       paramLabel = "TIME",
       converter = Lifetime.class,
-      description = "Exit with 2 if a certificate must be renewed within this time, such as 30d.")
+      description = "Exit with 2 if a certificate needs renewal within this time, such as 30d.")
   private Optional<Long> within = Optional.empty();
 
   @Option(
@@ -72,8 +73,7 @@ public final class CertsCommand implements Callable<Integer>, InventoryCommand {
       paramLabel = "text|json|prometheus",
       converter = FormatConverter.class,
       completionCandidates = FormatNames.class,
-      description =
-          "text for people, json for programs (docs/json.md), prometheus for its metrics.")
+      description = "Output format: text, json (docs/json.md), or prometheus metrics.")
   private Format format = Format.TEXT;
 
   @Override
@@ -105,7 +105,7 @@ public final class CertsCommand implements Callable<Integer>, InventoryCommand {
       List<String> words = CommandLineText.words(spec.commandLine().getParseResult(), _ -> true);
       words.addAll(CommandLineText.options(parent, _ -> true));
       throw new InputException(
-          "options belong behind `" + spec.name() + "`",
+          "options must come after `" + spec.name() + "`",
           Next.here(
               "kubegraft "
                   + words.stream().map(CommandWords::shown).collect(Collectors.joining(" "))));

@@ -35,34 +35,35 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "renew",
     description = {
-      "Renew certificates, one control plane after the other. If they have expired, bring the cluster back.",
-      "Shows the plan and asks for confirmation first. Keys are made on their host, and stay there."
+      "Renew certificates, even if they have already expired.",
+      "Works on one control plane at a time, after showing the plan and asking for"
+          + " confirmation. Keys are generated on their host, and never leave it."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some hosts are done, others failed or were left out",
-      "6:no host is done",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some hosts succeeded, others failed or were skipped",
+      "6:no host succeeded",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show what would be renewed and restarted",
       "  kubegraft certs renew -i inventory.ini --plan",
-      "  # Do it, also after an interrupted run, or if the cluster is down",
+      "  # Renew, resume an interrupted run, or recover from expired certificates",
       "  kubegraft certs renew -i inventory.ini",
       "  # From a timer",
       "  kubegraft certs renew -i inventory.ini --expiring 60d --yes",
-      "  # CAs that last ten more years, with the keys that they have",
+      "  # Extend the CAs by ten years, keeping their keys",
       "  kubegraft certs renew -i inventory.ini --extend-ca 10y",
-      "  # If the CA's key is elsewhere: once for the requests, and again for the answers",
-      "  kubegraft certs renew -i inventory.ini --requests requests",
-      "  # One more name for the API",
-      "  kubegraft certs renew -i inventory.ini --add-name api.example.org"
+      "  # With an external CA: once to write the CSRs, and again to install the certificates",
+      "  kubegraft certs renew -i inventory.ini --csr-dir csrs",
+      "  # Add a SAN to the API servers' certificates",
+      "  kubegraft certs renew -i inventory.ini --add-san api.example.org"
     })
 final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
@@ -73,7 +74,7 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
       names = "--expiring",
       paramLabel = "TIME",
       converter = Lifetime.class,
-      description = "Renew only what ends within this time, such as 60d.")
+      description = "Renew only certificates that expire within this time, such as 60d.")
   private Optional<Long> within = Optional.empty();
 
   @Option(
@@ -84,10 +85,11 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
   private Optional<Long> life = Optional.empty();
 
   @Option(
-      names = "--add-name",
+      names = "--add-san",
       paramLabel = "NAME",
       description =
-          "Add a DNS name or an address to the API servers' certificates. May be given several times. Renews nothing else that is still valid, unless --expiring is given, too.")
+          "Add a DNS name or IP address to the API servers' certificates. Repeatable. Renews no"
+              + " other valid certificate unless --expiring is also given.")
   private List<String> names = new ArrayList<>();
 
   @Option(
@@ -95,14 +97,17 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "TIME",
       converter = Lifetime.class,
       description =
-          "Make the CAs valid for this long from now, with the keys that they have. Restarts the pods that ask the API. Renews nothing else that is still valid, unless --expiring is given, too.")
+          "Reissue the CA certificates with their existing keys, valid for this long from now."
+              + " Restarts the pods that use the API. Renews no other valid certificate unless"
+              + " --expiring is also given.")
   private Optional<Long> caLife = Optional.empty();
 
   @Option(
-      names = "--requests",
-      paramLabel = "FOLDER",
+      names = "--csr-dir",
+      paramLabel = "DIR",
       description =
-          "For a CA whose key is on no host: write requests (NAME.csr) there, and install the answers (NAME.crt) that lie there.")
+          "For an external CA: write signing requests (NAME.csr) to this directory, and install"
+              + " the signed certificates (NAME.crt) found there.")
   private Optional<Path> requests = Optional.empty();
 
   @Mixin private DrainOptions pods = new DrainOptions();
@@ -135,8 +140,8 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
     }
     if (requests.filter(folder -> Files.exists(folder) && !Files.isDirectory(folder)).isPresent()) {
       throw new InputException(
-          "--requests takes a folder, and " + requests.get() + " is a file",
-          Next.kubegraft("certs renew --requests requests"));
+          "--csr-dir takes a directory, and " + requests.get() + " is a file",
+          Next.kubegraft("certs renew --csr-dir csrs"));
     }
     return new RenewalRequest(
         within,
@@ -151,10 +156,8 @@ final class CertsRenewCommand implements Callable<Integer>, PlanningCommand {
     String name = typed.toLowerCase(Locale.ROOT);
     if (!NAME.matcher(name).matches() && !Reported.isAddress(name)) {
       throw new InputException(
-          "`"
-              + typed
-              + "` is no DNS name and no address. A certificate has no scheme, port or path",
-          Next.kubegraft("certs renew --add-name api.example.org"));
+          "`" + typed + "` is not a DNS name or an IP address. A SAN has no scheme, port or path",
+          Next.kubegraft("certs renew --add-san api.example.org"));
     }
     return name;
   }

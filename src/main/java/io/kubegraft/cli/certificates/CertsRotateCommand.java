@@ -32,27 +32,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rotate",
     description = {
-      "Replace a CA or a key that has leaked, in rounds: trust both, use the new one, drop the old one.",
-      "Stops before the last round. The old one works until --finish, and until then --back returns to it."
+      "Replace a CA, the service account key or the encryption key.",
+      "Works in three rounds: trust both, use the new one, drop the old one. Stops before"
+          + " round 3: the old one works until --finish, and until then --rollback returns to it."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the rounds that were asked for are done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:the requested rounds are complete, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some hosts are done, others failed or were left out",
-      "6:no host is done",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some hosts succeeded, others failed or were skipped",
+      "6:no host succeeded",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show what would be changed and restarted",
       "  kubegraft certs rotate ca -i inventory.ini --plan",
-      "  # Rounds 1 and 2, also after an interrupted run",
+      "  # Run or resume rounds 1 and 2",
       "  kubegraft certs rotate ca -i inventory.ini",
-      "  # When your own kubeconfigs are new",
+      "  # After you have replaced your own kubeconfigs",
       "  kubegraft certs rotate ca -i inventory.ini --finish"
     })
 final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
@@ -66,10 +67,12 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
 
   @Option(
       names = "--finish",
-      description = "Round 3: drop the one that is not in use. It can't come back.")
+      description = "Round 3: drop the one that is not in use. This can't be undone.")
   private boolean finish;
 
-  @Option(names = "--back", description = "Use the old one again. Then --finish drops the new one.")
+  @Option(
+      names = "--rollback",
+      description = "Roll back to the old one. --finish then drops the new one.")
   private boolean back;
 
   @Option(
@@ -77,13 +80,14 @@ final class CertsRotateCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "HOST",
       split = ",",
       description =
-          "Let rounds end without these workers. With another CA they are locked out, until a later run with --finish mends them.")
+          "Complete rounds without these workers. After a CA rotation they are locked out until"
+              + " a later run with --finish updates them.")
   private List<String> without = new ArrayList<>();
 
   @Option(
       names = "--accept-old-pods",
       description =
-          "With --finish: continue although pods that were not restarted may lose the API.")
+          "With --finish: continue although pods that were not restarted may lose access to the API.")
   private boolean acceptOldPods;
 
   @Mixin private DrainOptions pods = new DrainOptions();

@@ -27,23 +27,23 @@ import picocli.CommandLine.Parameters;
 /// `kubegraft check`: are these hosts fit to become workers?
 @Command(
     name = "check",
-    description = "Check whether hosts are fit to join. --fix fixes what needs no reboot.",
+    description = "Run preflight checks on hosts, and optionally fix them.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every host is fit, or in service in this cluster",
-      "2:--fix can fix everything that is wrong",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "5:some hosts are not fit or can't be reached",
-      "6:all hosts are not fit or can't be reached"
+      "0:every host is ready to join, or already in this cluster",
+      "2:--fix can fix every problem",
+      "3:invalid inventory or command line; no host was contacted",
+      "5:some hosts failed the checks or are unreachable",
+      "6:all hosts failed the checks or are unreachable"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Can this host of the inventory join?",
+      "  # Can this inventory host join?",
       "  kubegraft check -i inventory.ini k8s-node6",
       "  # Fix what can be fixed",
       "  kubegraft check -i inventory.ini --fix k8s-node6",
-      "  # A host that is in no inventory yet",
+      "  # A host that is not in any inventory yet",
       "  kubegraft check -u ubuntu -b 192.0.2.16"
     })
 public final class CheckCommand implements Callable<Integer>, InventoryCommand {
@@ -62,8 +62,8 @@ public final class CheckCommand implements Callable<Integer>, InventoryCommand {
   @Option(
       names = "--fix",
       description =
-          "Fix what needs no reboot, on the named HOSTs. A node that is in"
-              + " service is not changed.")
+          "Fix the problems that need no reboot, on the named HOSTs. A node that is in service"
+              + " is never changed.")
   private boolean fix;
 
   @Override

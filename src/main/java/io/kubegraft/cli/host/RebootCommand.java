@@ -35,27 +35,28 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "reboot",
     description = {
-      "Reboot hosts in waves: each is drained first, and proven afterwards. Control planes and members of etcd go one by one. The first host that does not come back stops the run.",
+      "Drain, patch and reboot hosts in waves.",
+      "Control planes and etcd members reboot one at a time. The first host that does not come back stops the run.",
       "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some hosts are done, others failed or were left out",
-      "6:no host is done",
-      "7:stopped by --until; nothing has failed",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some hosts succeeded, others failed or were skipped",
+      "6:no host succeeded",
+      "7:stopped by --until; nothing failed",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show which hosts ask for a reboot, and their order",
+      "  # Show which hosts require a reboot, and their order",
       "  kubegraft reboot --if-required -i inventory.ini --plan",
       "  # Patch the workers, three at a time",
-      "  kubegraft reboot kube_node --run 'apt -y upgrade' --at-once 3 -i hosts.ini"
+      "  kubegraft reboot kube_node --run 'apt -y upgrade' --max-unavailable 3 -i hosts.ini"
     })
 public final class RebootCommand implements Callable<Integer>, PlanningCommand {
   private static final Pattern REBOOTS =
@@ -66,20 +67,20 @@ public final class RebootCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "HOST",
       arity = "0..*",
       description =
-          "Hosts, groups or patterns, as for Ansible (default: all nodes and members of etcd).")
+          "Hosts, groups or patterns, as for Ansible (default: all nodes and etcd members).")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--if-required",
       description =
-          "Reboot only hosts whose packages ask for it. With --run that is decided after the command.")
+          "Reboot only hosts whose packages require it. With --run, this is checked after the command.")
   private boolean ifRequired;
 
   @Option(
       names = "--run",
       paramLabel = "COMMAND",
       description =
-          "Run this as root on each host, when it is drained; continue only if it succeeds.")
+          "Run this as root on each host after it is drained; continue only if it succeeds.")
   private Optional<String> command = Optional.empty();
 
   @Option(
@@ -88,7 +89,7 @@ public final class RebootCommand implements Callable<Integer>, PlanningCommand {
       defaultValue = "3600",
       converter = SshOptions.WholeNumber.class,
       description =
-          "How long that command is waited for; it is never killed (default: ${DEFAULT-VALUE}).")
+          "How long to wait for that command; it is never killed (default: ${DEFAULT-VALUE}).")
   private int runSeconds;
 
   @Option(
@@ -100,16 +101,18 @@ public final class RebootCommand implements Callable<Integer>, PlanningCommand {
   private int bootSeconds;
 
   @Option(
-      names = "--check",
+      names = "--health-check",
       paramLabel = "COMMAND",
       description =
-          "Run this here before anything is changed, and after each wave: COMMAND VERSION NODE…; continue only if it succeeds.")
+          "Run this locally before any change and after each wave, as COMMAND VERSION NODE…;"
+              + " continue only if it succeeds.")
   private Optional<String> check = Optional.empty();
 
   @Option(
       names = "--accept-outage",
       description =
-          "Also reboot a host without which the API is away: the only control plane, the only one behind the endpoint, or one of fewer than three members of etcd.")
+          "Also reboot a host whose reboot makes the API unavailable: the only control plane,"
+              + " the only one behind the endpoint, or one of fewer than three etcd members.")
   private boolean acceptOutage;
 
   @Mixin private TurnOptions turns = new TurnOptions();
@@ -130,12 +133,14 @@ public final class RebootCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     if (command.filter(String::isBlank).isPresent()) {
-      throw new InputException("--run has no command", Next.words("give it one, or leave it out"));
+      throw new InputException("--run has no command", Next.words("give it one, or omit it"));
     }
     if (command.filter(REBOOTS.asPredicate()).isPresent()) {
       throw new InputException(
-          "the command of --run must not reboot the host: kubegraft does that afterwards, when the cluster can do without it",
-          Next.words("take that part out; --if-required reboots only where packages ask for it"));
+          "the --run command must not reboot the host: kubegraft does that afterwards, when it"
+              + " is safe for the cluster",
+          Next.words(
+              "remove that part; --if-required reboots only hosts whose packages require it"));
     }
     Stops stops =
         new Stops(

@@ -37,18 +37,18 @@ import picocli.CommandLine.Parameters;
 /// public key in place. What `ssh-keyscan` and `ssh-copy-id` do, with a look before.
 @Command(
     name = "trust",
-    description = "Show host keys, add them to known_hosts, and install your public key.",
+    description = "Add host keys to known_hosts, and install your public key.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:every host's key is in known_hosts, and your public key, if ~/.ssh has one, is installed",
-      "3:the inventory or the command line is wrong, or a key was not confirmed",
-      "5:some hosts can't be reached, or have another key than the known one",
-      "6:all hosts can't be reached, or have another key than the known one"
+      "3:invalid inventory or command line, or a key was not confirmed",
+      "5:some hosts are unreachable, or their key has changed",
+      "6:all hosts are unreachable, or their key has changed"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # Show the key of a new host, ask, and add it to known_hosts",
+      "  # Show a new host's key, confirm, and add it to known_hosts",
       "  kubegraft trust -i inventory.ini k8s-node6",
       "  # First login, with a password: install your public key",
       "  kubegraft trust -i inventory.ini -k k8s-node6",
@@ -109,7 +109,7 @@ public final class TrustCommand implements Callable<Integer>, InventoryCommand {
           System.out.println(name + ": its host key is known (" + shown.key().fingerprint() + ")");
       case UNKNOWN -> {
         System.out.println(
-            name + " shows the " + shown.key().type() + " key " + shown.key().fingerprint());
+            name + " presents the " + shown.key().type() + " key " + shown.key().fingerprint());
         confirm(name);
         System.out.println(name + ": added to " + fleet.pin(name, shown.key()));
       }

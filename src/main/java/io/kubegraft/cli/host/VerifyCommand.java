@@ -27,23 +27,24 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = {
-      "Try nodes with a pod each, and show who reaches whom.",
-      "Each pod resolves a name and reaches the API and pods on other nodes, also with a packet of"
-          + " full size; every API server reaches the kubelet. The pods are deleted afterwards."
+      "Smoke-test nodes: pod networking, DNS and API access.",
+      "A pod on each node resolves a name and connects to the API and to pods on other"
+          + " nodes, including with a full-size packet. Every API server connects to the kubelet."
+          + " The pods are deleted afterwards."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:no node is worse than its siblings (what fails on all is a note)",
-      "3:the inventory or the command line is wrong; no host was contacted",
-      "4:a node has failed, the cluster can't be read or refuses the pods, or a run is active",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "0:no node is worse than its peers (a check that fails on all nodes is only a note)",
+      "3:invalid inventory or command line; no host was contacted",
+      "4:a node failed, the cluster can't be read or rejects the pods, or a run is active",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # All nodes",
       "  kubegraft verify -i inventory.ini",
-      "  # One node, beside a sibling",
+      "  # One node, compared with a peer",
       "  kubegraft verify k8s-node6 -i inventory.ini"
     })
 public final class VerifyCommand implements Callable<Integer>, InventoryCommand {

@@ -74,9 +74,7 @@ final class Logins {
         .map(text -> {
           if (!text.matches("[0-9]{1,9}")) {
             throw config.wrong(
-                AnsibleConfig.Setting.TIMEOUT,
-                "must be a number of seconds",
-                "Write timeout = 10.");
+                AnsibleConfig.Setting.TIMEOUT, "must be a number of seconds", "Set timeout = 10.");
           }
           return Duration.ofSeconds(Math.max(1, Integer.parseInt(text)));
         })
@@ -127,7 +125,7 @@ final class Logins {
                 + name
                 + " ("
                 + inventory.origin(others.getFirst(), name).map(Object::toString).orElse("")
-                + "), which wins. What wins over both: -e "
+                + "), which takes precedence. To override both: -e "
                 + name
                 + "=…, or -e @FILE");
   }
@@ -152,21 +150,21 @@ final class Logins {
       throw LoginVariable.CONNECTION.wrong(
           inventory,
           host,
-          "is local, and kubegraft reaches every host over SSH, this machine, too",
-          "Write for "
+          "is local, but kubegraft connects to every host over SSH, including this machine",
+          "Set for "
               + host
               + ": ansible_connection=ssh"
               + (LoginVariable.ADDRESS.of(inventory, host).isPresent()
                   ? ""
                   : " ansible_host=127.0.0.1")
-              + " (an sshd has to run here), or take it out of the groups of the cluster.");
+              + " (sshd must run here), or remove it from the cluster's groups.");
     }
     if (!SSH.contains(kind)) {
       throw LoginVariable.CONNECTION.wrong(
           inventory,
           host,
-          "is " + connection.orElse("") + "; kubegraft reaches hosts only over SSH",
-          "Write for " + host + ": ansible_connection=ssh");
+          "is " + connection.orElse("") + "; kubegraft connects to hosts only over SSH",
+          "Set for " + host + ": ansible_connection=ssh");
     }
     Optional<String> program = LoginVariable.SSH_EXECUTABLE.orConfigured(inventory, host);
     if (program.isPresent() && !last(program.get(), '/').equals("ssh")) {
@@ -175,11 +173,10 @@ final class Logins {
           host,
           "is "
               + program.get()
-              + "; kubegraft starts no ssh program: it has its own SSH client, which reads"
-              + " ~/.ssh/config",
-          "Say in ~/.ssh/config or ansible_ssh_common_args what that program does, and leave "
+              + "; kubegraft does not run an ssh binary: it has its own SSH client, which reads ~/.ssh/config",
+          "Configure the same in ~/.ssh/config or ansible_ssh_common_args, and leave "
               + LoginVariable.SSH_EXECUTABLE.names().getFirst()
-              + " out.");
+              + " unset.");
     }
   }
 
@@ -201,7 +198,7 @@ final class Logins {
                         .wrong(
                             AnsibleConfig.Setting.REMOTE_PORT,
                             "must be a whole number",
-                            "Write remote_port = 22.");
+                            "Set remote_port = 22.");
                   }
                   return Integer.valueOf(text);
                 }));
@@ -240,7 +237,7 @@ final class Logins {
       return line.map(SshArguments::split).orElse(List.of());
     } catch (IllegalArgumentException e) {
       throw variable.wrong(
-          inventory, host, "can't be split into words: " + e.getMessage(), "Mend the quotes.");
+          inventory, host, "can't be split into words: " + e.getMessage(), "Fix the quotes.");
     }
   }
 
@@ -265,19 +262,19 @@ final class Logins {
         host,
         method -> last(method, '.').equals("sudo"),
         "and kubegraft can become root only with sudo",
-        "Let the login user sudo there, and write ansible_become_method=sudo" + orRoot);
+        "Allow the login user to use sudo there, and set ansible_become_method=sudo" + orRoot);
     refuseUnless(
         LoginVariable.BECOME_USER,
         host,
         user -> user.equals("root"),
         "and kubegraft must be root on the hosts",
-        "Write ansible_become_user=root" + orRoot);
+        "Set ansible_become_user=root" + orRoot);
     refuseUnless(
         LoginVariable.BECOME_EXECUTABLE,
         host,
         program -> last(program, '/').equals("sudo"),
         "and kubegraft can become root only with sudo",
-        "Leave it out, with sudo on the host's PATH" + orRoot);
+        "Remove it, and put sudo on the host's PATH" + orRoot);
   }
 
   private void refuseUnless(

@@ -70,8 +70,7 @@ final class PasswordFile {
     return config.wrong(
         setting,
         problem,
-        "Put the password there, in a file that only you can read. Or leave the setting out, and"
-            + " use "
+        "Put the password there, in a file that only you can read. Or remove the setting, and use "
             + (setting == AnsibleConfig.Setting.BECOME_PASSWORD_FILE ? "-K." : "-k."));
   }
 }

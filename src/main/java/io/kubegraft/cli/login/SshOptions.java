@@ -36,7 +36,7 @@ public final class SshOptions implements HostLogins {
   @Option(
       names = {"-u", "--user"},
       paramLabel = "USER",
-      description = "Log in as this user (ansible_user in the inventory has priority).")
+      description = "Log in as this user (ansible_user in the inventory takes precedence).")
   private @Nullable String user;
 
   @Option(
@@ -47,7 +47,7 @@ public final class SshOptions implements HostLogins {
 
   @Option(
       names = {"-k", "--ask-pass"},
-      description = "Ask for the SSH password (or take it from KUBEGRAFT_SSH_PASSWORD).")
+      description = "Prompt for the SSH password (or read KUBEGRAFT_SSH_PASSWORD).")
   private boolean askPassword;
 
   @Option(
@@ -57,7 +57,7 @@ public final class SshOptions implements HostLogins {
 
   @Option(
       names = {"-K", "--ask-become-pass"},
-      description = "Ask for the sudo password (or take it from KUBEGRAFT_BECOME_PASSWORD).")
+      description = "Prompt for the sudo password (or read KUBEGRAFT_BECOME_PASSWORD).")
   private boolean askBecomePassword;
 
   @Option(
@@ -65,7 +65,7 @@ public final class SshOptions implements HostLogins {
       paramLabel = "N",
       defaultValue = "20",
       converter = WholeNumber.class,
-      description = "Number of hosts at the same time (default: ${DEFAULT-VALUE}).")
+      description = "Number of hosts to work on in parallel (default: ${DEFAULT-VALUE}).")
   private int forks;
 
   @Option(
@@ -81,8 +81,8 @@ public final class SshOptions implements HostLogins {
       defaultValue = "1",
       converter = WholeNumber.class,
       description =
-          "For slow hosts: wait N times as long for steps, scripts, the API and etcd (default:"
-              + " ${DEFAULT-VALUE}).")
+          "For slow hosts: multiply the timeouts of steps, scripts, the API and etcd by N"
+              + " (default: ${DEFAULT-VALUE}).")
   private int timeoutFactor = 1;
 
   /// What was asked for, by the variable that could have given it: nobody is asked twice.
@@ -104,7 +104,7 @@ public final class SshOptions implements HostLogins {
   public int forks() {
     if (forks < 1) {
       throw new InputException(
-          "--forks is " + forks + "; it must be 1 or more", Next.words("leave it out"));
+          "--forks is " + forks + "; it must be 1 or more", Next.words("omit it"));
     }
     return forks;
   }
@@ -121,7 +121,7 @@ public final class SshOptions implements HostLogins {
     }
     if (given < 1) {
       throw new InputException(
-          "--timeout is " + given + "; it must be 1 or more", Next.words("leave it out"));
+          "--timeout is " + given + "; it must be 1 or more", Next.words("omit it"));
     }
     return Duration.ofSeconds(given);
   }
@@ -132,7 +132,7 @@ public final class SshOptions implements HostLogins {
       throw new InputException(
           "--timeout-factor is %d; it must be from 1 to %d"
               .formatted(timeoutFactor, TimeLimits.LARGEST_FACTOR),
-          Next.words("leave it out"));
+          Next.words("omit it"));
     }
     TimeLimits.stretchBy(timeoutFactor);
     AnsibleConfig config = inventory.config();

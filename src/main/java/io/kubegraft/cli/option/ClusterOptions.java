@@ -38,15 +38,14 @@ public final class ClusterOptions {
   @Option(
       names = "--approve-serving-csr",
       description =
-          "Approve the serving certificate requests (CSR) of new kubelets"
+          "Approve the serving certificate requests (CSRs) of new kubelets"
               + " (serverTLSBootstrap), if they name only that host.")
   private boolean approveServing;
 
   @Option(
       names = "--accept-daemonset",
       paramLabel = "NAMESPACE/NAME",
-      description =
-          "Don't wait for this DaemonSet's pod on new nodes. May be given more than once.")
+      description = "Don't wait for this DaemonSet's pod on new nodes. Repeatable.")
   private List<String> acceptedDaemonSets = List.of();
 
   @Mixin private DowntimeOption downtime = new DowntimeOption();

@@ -23,7 +23,7 @@ abstract class CommonRunOptions implements RunSettings {
   @Option(
       names = "--break-lock",
       description =
-          "Take over the cluster's lock from another run, after showing whose it is and asking.")
+          "Take over the cluster lock from another run, after showing its holder and asking.")
   private boolean breakLock;
 
   @Option(
@@ -34,8 +34,7 @@ abstract class CommonRunOptions implements RunSettings {
       converter = SshOptions.WholeNumber.class,
       preprocessor = AnyPort.class,
       description =
-          "Show the run in a browser, too, while it goes on: read-only, on 127.0.0.1 (default: a"
-              + " free port).")
+          "Also show the run live in a browser: read-only, on 127.0.0.1 (default: a free port).")
   private @Nullable Integer web;
 
   @Option(
@@ -43,8 +42,14 @@ abstract class CommonRunOptions implements RunSettings {
       paramLabel = "URL",
       converter = ProbeUrl.class,
       description =
-          "Request this URL from here throughout the run, and report when it was down. May be given more than once.")
+          "Request this URL from this machine throughout the run, and report when it was down."
+              + " Repeatable.")
   private List<URI> probes = List.of();
+
+  @Option(
+      names = {"-v", "--verbose"},
+      description = "Add each step's duration and each server's request counts to the summary.")
+  private boolean[] verbose = {};
 
   static final class ProbeUrl implements ITypeConverter<URI> {
     @Override
@@ -53,7 +58,7 @@ abstract class CommonRunOptions implements RunSettings {
         URI url = new URI(value);
         if (url.getRawUserInfo() != null) {
           throw new TypeConversionException(
-              "the URL has a login, which would be saved with the run");
+              "the URL contains credentials, which would be saved with the run");
         }
         if (url.getHost() != null
             && url.getPort() <= 65_535
@@ -85,6 +90,11 @@ abstract class CommonRunOptions implements RunSettings {
       option.setValue(0);
       return true;
     }
+  }
+
+  @Override
+  public boolean verbose() {
+    return verbose.length > 0;
   }
 
   @Override

@@ -9,7 +9,8 @@ public final class ConfirmOptions extends CommonRunOptions {
       names = "--confirm",
       paramLabel = "NAME",
       description =
-          "Don't ask. NAME is the one that --plan shows: of the cluster for restore, of the host on which etcd will live for recover. There is no --yes here.")
+          "Don't prompt. NAME is the one that --plan shows: the cluster's for restore; for"
+              + " recover, that of the host that will run etcd. These commands have no --yes.")
   private Optional<String> confirmed = Optional.empty();
 
   @Override

@@ -13,8 +13,7 @@ public final class DowntimeOption {
       names = "--accept-downtime",
       paramLabel = "NAMESPACE/NAME",
       converter = Name.class,
-      description =
-          "Let this workload or Service go down, and don't wait for it. May be given more than once.")
+      description = "Allow this workload or Service to go down, and don't wait for it. Repeatable.")
   private List<String> accepted = List.of();
 
   static final class Name implements ITypeConverter<String> {

@@ -11,14 +11,13 @@ public final class DrainOptions {
 
   @Option(
       names = "--force",
-      description = "Also evict pods that no controller creates again, as for kubectl drain.")
+      description = "Also evict pods that have no controller, as kubectl drain --force does.")
   private boolean force;
 
   @Option(
       names = "--delete-emptydir-data",
       description =
-          "Also evict pods with emptyDir volumes; their data is deleted, as for kubectl"
-              + " drain.")
+          "Also evict pods with emptyDir volumes, and delete that data, as kubectl drain does.")
   private boolean deleteEmptyDir;
 
   @Option(

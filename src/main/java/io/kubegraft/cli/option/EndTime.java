@@ -37,7 +37,7 @@ final class EndTime {
     }
     if (!end.isAfter(now)) {
       throw new InputException(
-          "the time of --until has passed: it means %s, and now it is %s"
+          "the --until time has passed: it is %s, and now it is %s"
               .formatted(Stops.shown(end), Stops.shown(now)),
           Next.words(
               "give a later one, such as --until '%s', or --until 2h"
@@ -74,9 +74,9 @@ final class EndTime {
 
   private static InputException unknown(String text) {
     return new InputException(
-        "--until is `" + text + "`, which is no time",
+        "--until is `" + text + "`, which is not a time",
         Next.words(
-            "give a time of day (--until 06:00), a date with it (--until 2027-01-31T06:00+01:00),"
-                + " or a duration (--until 1h30m)"));
+            "give a time of day (--until 06:00), a date and time (--until"
+                + " 2027-01-31T06:00+01:00), or a duration (--until 1h30m)"));
   }
 }

@@ -12,8 +12,8 @@ public final class GrowingOptions extends RunOptions {
       paramLabel = "RATE",
       converter = Rate.class,
       description =
-          "Most that a host in service sends to new ones, in bytes a second, such as 50M (default:"
-              + " half of what its network card can do).")
+          "Limit how fast a live host sends files to new ones, in bytes per second, such as 50M"
+              + " (default: half its link speed).")
   private CopyLimit copyLimit = CopyLimit.HALF;
 
   @Override
@@ -27,7 +27,7 @@ public final class GrowingOptions extends RunOptions {
       return CopyLimit.parse(value)
           .orElseThrow(() ->
               new TypeConversionException(
-                  "found " + value + ", expected bytes a second, 10k or more, such as 50M"));
+                  "found " + value + ", expected bytes per second, 10k or more, such as 50M"));
     }
   }
 }

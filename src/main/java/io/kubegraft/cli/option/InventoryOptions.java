@@ -9,7 +9,8 @@ public final class InventoryOptions extends LimitedInventory {
   @Option(
       names = {"-l", "--limit"},
       paramLabel = "PATTERN",
-      description = "Change only these hosts, by Ansible's patterns: group, host*, all:!x, a:&b.")
+      description =
+          "Change only the hosts that match this Ansible pattern: group, host*, all:!x, a:&b.")
   private @Nullable String limit;
 
   @Override

@@ -21,7 +21,7 @@ public final class PlanOrDoOptions {
 
   @Option(
       names = "--detailed-exitcode",
-      description = "With --plan: exit with 2 if there is something to do.")
+      description = "With --plan: exit with 2 if there are changes.")
   private boolean detailed;
 
   /// Shows the plan, and carries it out unless only the plan was asked for.
@@ -37,7 +37,7 @@ public final class PlanOrDoOptions {
     if (saving.isWanted() && !run.probes().isEmpty()) {
       throw new InputException(
           "--probe is not saved with a plan",
-          Next.words("leave it out here, and add it to kubegraft apply FILE"));
+          Next.words("omit it here, and add it to kubegraft apply FILE"));
     }
     try (Target target = command.request().open(() -> {})) {
       Planned planned = target.plan();

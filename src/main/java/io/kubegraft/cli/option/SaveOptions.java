@@ -20,13 +20,13 @@ import picocli.CommandLine.Option;
 public final class SaveOptions {
   /// What says how the plan is shown, and not what is planned.
   private static final Set<String> SHOWING =
-      Set.of("--out", "--output", "--detailed-exitcode", "--files");
+      Set.of("--out", "--output", "--detailed-exitcode", "--files", "--verbose");
 
   @Option(
       names = {"--out", "-out"},
       paramLabel = "FILE",
       description =
-          "Save the plan to this file. kubegraft apply FILE does exactly what it says, or refuses.")
+          "Save the plan to this file. kubegraft apply FILE applies exactly that plan, or refuses.")
   private @Nullable Path file;
 
   private Optional<PlanFile> file() {
@@ -75,7 +75,7 @@ public final class SaveOptions {
             ? to.apply().as("with the same -e: their values are not saved")
             : to.apply();
     people.println(
-        "\nSaved to %s. To do exactly this:\n  %s"
+        "\nSaved to %s. To apply exactly this plan:\n  %s"
             .formatted(to.path(), apply.inWords(Operator.unknown())));
   }
 

@@ -11,7 +11,7 @@ public final class ShownInventory extends LimitedInventory {
       names = {"-l", "--limit"},
       paramLabel = "PATTERN",
       description =
-          "Show all hosts, but advise commands that change only these: group, host*, all:!x, a:&b.")
+          "Show all hosts, but suggest commands that change only these: group, host*, all:!x, a:&b.")
   private @Nullable String limit;
 
   @Override

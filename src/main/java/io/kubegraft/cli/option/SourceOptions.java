@@ -21,7 +21,7 @@ public final class SourceOptions {
   @Option(
       names = {"-i", "--inventory"},
       paramLabel = "PATH",
-      description = "Ansible inventory: INI or YAML file, or folder. May be given several times.")
+      description = "Ansible inventory: an INI or YAML file, or a directory. Repeatable.")
   private List<Path> sources = new ArrayList<>();
 
   @Option(
@@ -33,7 +33,7 @@ public final class SourceOptions {
   @Option(
       names = "--vault-password-file",
       paramLabel = "FILE",
-      description = "Vault password file, passed to your Ansible, which reads the vaults.")
+      description = "Vault password file; passed to your Ansible, which decrypts the vaults.")
   private List<Path> vaultPasswordFiles = new ArrayList<>();
 
   @Option(
@@ -44,7 +44,7 @@ public final class SourceOptions {
 
   @Option(
       names = {"-J", "--ask-vault-pass", "--ask-vault-password"},
-      description = "Let your Ansible ask for the vault password.")
+      description = "Have your Ansible prompt for the vault password.")
   private boolean askVaultPassword;
 
   private @Nullable Inventory read;

@@ -11,7 +11,8 @@ public final class StageOption {
   @Option(
       names = "--stage",
       description =
-          "Do only what the cluster does not notice: checks, programs, images. No key is copied. The same command without it does the rest later.")
+          "Prepare without affecting the cluster: run checks, and copy binaries and images, but"
+              + " no keys. Rerun without --stage to finish.")
   private boolean wanted;
 
   public boolean isWanted() {

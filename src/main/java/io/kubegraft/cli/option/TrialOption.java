@@ -5,8 +5,8 @@ import picocli.CommandLine.Option;
 /// For every command that puts nodes into service.
 public final class TrialOption {
   @Option(
-      names = "--skip-trial",
-      description = "Put nodes into service without trying them with a pod.")
+      names = "--skip-smoke-test",
+      description = "Put nodes into service without the smoke test.")
   private boolean skipped;
 
   public boolean skipped() {

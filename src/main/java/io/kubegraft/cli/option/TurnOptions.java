@@ -13,12 +13,12 @@ import picocli.CommandLine.Option;
 /// For the commands in which nodes take turns.
 public final class TurnOptions {
   @Option(
-      names = "--at-once",
+      names = "--max-unavailable",
       paramLabel = "N",
       defaultValue = "1",
       converter = SshOptions.WholeNumber.class,
       description =
-          "How many workers are away at the same time, after one alone and then two (default:"
+          "Maximum number of workers in a wave; the first waves have one and two (default:"
               + " ${DEFAULT-VALUE}).")
   private int atOnce;
 
@@ -26,33 +26,32 @@ public final class TurnOptions {
       names = "--until",
       paramLabel = "TIME",
       description =
-          "Begin nothing that is expected to end later: 06:00, 2027-01-31T06:00+01:00, or 1h30m from"
-              + " now. A node that was begun is finished.")
+          "Start nothing that is expected to finish after this time: 06:00,"
+              + " 2027-01-31T06:00+01:00, or 1h30m from now. A node in progress is always finished.")
   private Optional<String> until = Optional.empty();
 
   @Option(
       names = "--accept-pending",
-      description =
-          "Continue even if the other nodes have no room for the pods of one that is drained.")
+      description = "Continue even if the other nodes have no capacity for a drained node's pods.")
   private boolean acceptPending;
 
   @Option(
       names = "--accept-daemonset",
       paramLabel = "NAMESPACE/NAME",
       description =
-          "Don't wait for this DaemonSet's pod on nodes that come back. May be given more than once.")
+          "Don't wait for this DaemonSet's pod on nodes that return to service. Repeatable.")
   private List<String> acceptedDaemonSets = List.of();
 
   public static int positive(String option, int value) {
     if (value < 1) {
       throw new InputException(
-          option + " is " + value + "; it must be 1 or more", Next.words("leave it out"));
+          option + " is " + value + "; it must be 1 or more", Next.words("omit it"));
     }
     return value;
   }
 
   public int atOnce() {
-    return positive("--at-once", atOnce);
+    return positive("--max-unavailable", atOnce);
   }
 
   public Optional<ZonedDateTime> end() {
@@ -61,7 +60,7 @@ public final class TurnOptions {
 
   /// Said of the command that goes on after a stop.
   public String continues() {
-    return until.isPresent() ? "continues; add --until for the next window" : "continues";
+    return until.isPresent() ? "resumes; add --until for the next window" : "continues";
   }
 
   public boolean acceptsPending() {

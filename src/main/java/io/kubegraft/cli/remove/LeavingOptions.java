@@ -26,13 +26,14 @@ final class LeavingOptions {
   @Option(
       names = "--accept-volume-loss",
       description =
-          "Continue although no other node has some PersistentVolumes. Their data is not deleted.")
+          "Continue although some PersistentVolumes are on no other node. Their data is not deleted.")
   private boolean acceptVolumeLoss;
 
   @Option(
       names = "--accept-references",
       description =
-          "Continue although workloads, the cluster's endpoint or Calico's routes need the host.")
+          "Continue although workloads, the control plane endpoint or Calico's routes depend on"
+              + " the host.")
   private boolean acceptReferences;
 
   @Option(

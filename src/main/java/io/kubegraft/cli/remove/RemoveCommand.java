@@ -25,20 +25,20 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "remove",
     description = {
-      "Remove workers, control planes and etcd members: drain the nodes, remove the members, update"
-          + " everything that names them, delete the nodes and clean the hosts.",
+      "Drain and remove workers, control planes and etcd members.",
+      "Also removes their etcd members, updates everything that refers to them, deletes the nodes and cleans the hosts.",
       "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some nodes are removed, others failed or were left out",
+      "5:some nodes were removed, others failed or were skipped",
       "6:no node was removed",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -53,8 +53,7 @@ public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "HOST",
-      description =
-          "Names from the inventory, of nodes, or of etcd members whose host is in neither.")
+      description = "Inventory hosts, node names, or the names of etcd members that have neither.")
   private List<String> hosts = List.of();
 
   @Mixin private SourceOptions sources = new SourceOptions();
@@ -75,7 +74,7 @@ public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
 
   @Option(
       names = "--accept-pending",
-      description = "Continue even if the other nodes have no room for the pods.")
+      description = "Continue even if the other nodes have no capacity for the pods.")
   private boolean acceptPending;
 
   @Override

@@ -33,20 +33,20 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replace",
     description = {
-      "Add NEW to the cluster and remove OLD, in the order that keeps the cluster safe: NEW first"
-          + " while OLD is healthy, OLD first if it is not.",
+      "Replace a host with another, or rebuild its etcd member.",
+      "Adds NEW first if OLD is healthy, and removes OLD first if it is not.",
       "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:a part is done, the rest failed",
-      "6:nothing is done",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:partial success",
+      "6:nothing was done",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  kubegraft replace k8s-node1 k8s-node7 -i inventory.ini",
       "  # Replace a host that is dead",
       "  kubegraft replace k8s-node1 k8s-node7 --offline -i inventory.ini",
-      "  # Add a host again that was installed anew under its old name",
+      "  # Rejoin a host that was reinstalled under its old name",
       "  kubegraft replace k8s-node1 k8s-node1 --offline -i inventory.ini"
     })
 public final class ReplaceCommand implements Callable<Integer>, PlanningCommand {
@@ -65,8 +65,9 @@ public final class ReplaceCommand implements Callable<Integer>, PlanningCommand 
       index = "1",
       paramLabel = "NEW",
       description =
-          "The host to add. It must be in the groups of the inventory, and not in the cluster yet;"
-              + " or OLD itself, installed anew or with an etcd member whose data are lost, damaged or different.")
+          "The host to add: in the inventory's groups, and not in the cluster yet. Or OLD"
+              + " itself, if it was reinstalled or its etcd member's data is lost, corrupt or"
+              + " inconsistent.")
   private String newcomer = "";
 
   @Mixin private SourceOptions sources = new SourceOptions();

@@ -16,8 +16,7 @@ final class RunChoice {
       arity = "0..1",
       paramLabel = "ID",
       description =
-          "As kubegraft runs lists it; its beginning or its end is enough. Without an ID the newest"
-              + " run.")
+          "An ID from kubegraft runs, or a prefix or suffix of one (default: the newest run).")
   private @Nullable String id;
 
   /// Its folder.
@@ -47,7 +46,7 @@ final class RunChoice {
     if (found.size() > 1) {
       throw new InputException(
           asked
-              + " may mean "
+              + " matches "
               + found.size()
               + " runs: "
               + String.join(", ", found.stream().limit(5).map(RunChoice::name).toList())

@@ -20,14 +20,14 @@ import picocli.CommandLine.Mixin;
 /// `kubegraft runs`: what was done from this machine.
 @Command(
     name = "runs",
-    description = "List the runs that were started on this machine, newest first.",
+    description = "List, show and open past runs.",
     mixinStandardHelpOptions = true,
     subcommands = {RunsShowCommand.class, RunsOpenCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:the runs were listed", "4:the state folder can't be read"},
+    exitCodeList = {"0:the runs were listed", "4:the state directory can't be read"},
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # All runs: when, who, what, and how they ended",
+      "  # All runs: when, who, what, and the result",
       "  kubegraft runs",
       "  # What the last run did, step by step",
       "  kubegraft runs show",

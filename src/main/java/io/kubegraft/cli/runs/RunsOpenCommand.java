@@ -17,11 +17,11 @@ import picocli.CommandLine.Mixin;
 /// `kubegraft runs open`: the page of a run, in a browser where there is one.
 @Command(
     name = "open",
-    description = "Open the report of a run in a browser; without a desktop, say where it is.",
+    description = "Open a run's report in a browser, or print its path.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:it was opened, or it was said how to view it",
+      "0:it was opened, or its path was printed",
       "3:there is no such run",
       "4:the page can't be written"
     })

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
     description = "Show what a run did, step by step.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:it was shown, however it ended", "3:there is no such run"})
+    exitCodeList = {"0:it was shown, whatever its result", "3:there is no such run"})
 final class RunsShowCommand implements Callable<Integer> {
   @Mixin private RunChoice choice = new RunChoice();
 

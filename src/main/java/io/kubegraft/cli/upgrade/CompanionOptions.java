@@ -23,15 +23,14 @@ final class CompanionOptions {
       names = "--keep",
       paramLabel = "NAME",
       split = ",",
-      description = "Leave this at its version: " + NAMES + "; several with commas; or all.")
+      description =
+          "Don't upgrade this component: " + NAMES + ". Separate several with commas, or use all.")
   private List<String> kept = new ArrayList<>();
 
   @Option(
       names = "--with",
       paramLabel = "NAME=VERSION",
-      description =
-          "Take another patch release of one of these, such as etcd=3.6.14. May be given more than"
-              + " once.")
+      description = "Use another patch release of one of these, such as etcd=3.6.14. Repeatable.")
   private List<String> chosen = new ArrayList<>();
 
   /// @throws InputException if a name or version is wrong
@@ -47,7 +46,7 @@ final class CompanionOptions {
       Companion companion = named("--with", parts[0]);
       if (keep.contains(companion) || with.containsKey(companion)) {
         throw new InputException(
-            companion + " is named twice in --keep and --with", Next.words("leave one out"));
+            companion + " is named twice in --keep and --with", Next.words("remove one"));
       }
       with.put(companion, version(companion, parts.length == 2 ? parts[1] : ""));
     }
@@ -75,13 +74,13 @@ final class CompanionOptions {
                             known.stream()
                                 .map(Minor::toString)
                                 .collect(Collectors.joining(" and "))),
-                    Next.words("write --with %s=%s.N".formatted(companion, known.getLast()))));
+                    Next.words("use --with %s=%s.N".formatted(companion, known.getLast()))));
     Version least = Companions.ETCD_BEFORE_3_6;
     if (companion == Companion.ETCD && version.compareTo(least) < 0) {
       throw new InputException(
-          "--with etcd=%s: there is no safe way to 3.6 from an etcd older than %s"
+          "--with etcd=%s: there is no safe upgrade to 3.6 from an etcd older than %s"
               .formatted(text, least.numbers()),
-          Next.words("write --with etcd=" + least.numbers() + ", or --keep etcd"));
+          Next.words("use --with etcd=" + least.numbers() + ", or --keep etcd"));
     }
     return version;
   }

@@ -51,22 +51,22 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "fetch",
     description = {
-      "Download releases of Kubernetes to a folder: kubeadm, kubelet, kubectl and the images of the"
-          + " control plane and kube-proxy; and the etcd, containerd, runc and CoreDNS that go with"
-          + " them.",
-      "Files that are there already are not downloaded again, and the same command continues an"
-          + " interrupted download. Proxies: HTTPS_PROXY, HTTP_PROXY, NO_PROXY."
+      "Download release artifacts for an offline upgrade.",
+      "Downloads kubeadm, kubelet, kubectl, the control plane and kube-proxy images, and"
+          + " the matching etcd, containerd, runc and CoreDNS. Existing files are kept, and the"
+          + " same command resumes an interrupted download. Proxies: HTTPS_PROXY, HTTP_PROXY,"
+          + " NO_PROXY."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every release is complete in the folder",
-      "3:the command line is wrong; nothing was downloaded",
-      "4:nothing was downloaded: the site or node does not answer or has no such version, or the folder"
-          + " can't be written to",
+      "0:every release was downloaded completely",
+      "3:invalid command line; nothing was downloaded",
+      "4:nothing was downloaded: the site or node does not respond or has no such version,"
+          + " or the directory is not writable",
       "5:some releases are complete, and something else is missing",
       "6:no release is complete",
-      "130:stopped with Ctrl-C; the same command continues"
+      "130:stopped with Ctrl-C; the same command resumes"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -74,7 +74,7 @@ import picocli.CommandLine.Spec;
       "  kubegraft fetch 1.37 --into releases",
       "  # Two releases for arm64, from a mirror of dl.k8s.io",
       "  kubegraft fetch 1.36 1.37.2 --into releases --arch arm64 --from https://mirror.example.org",
-      "  # Without a network: what a control plane runs, also one of another cluster",
+      "  # Without internet access: copy what a control plane runs, from any cluster",
       "  kubegraft fetch 1.37 --into releases --from-node k8s-node1 -i inventory.ini"
     })
 public final class FetchCommand implements Callable<Integer>, InventoryCommand {
@@ -88,14 +88,14 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "VERSION",
-      description = "For example 1.37, which is the newest 1.37, or 1.37.2.")
+      description = "For example 1.37 (its newest patch release) or 1.37.2.")
   private List<String> versions = new ArrayList<>();
 
   @Option(
       names = "--into",
       required = true,
-      paramLabel = "FOLDER",
-      description = "Where to save them, each release in its own folder.")
+      paramLabel = "DIR",
+      description = "Output directory; each release gets a subdirectory.")
   private Path into = Path.of("");
 
   @Option(
@@ -121,7 +121,7 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
       names = "--from-node",
       paramLabel = "HOST",
       description =
-          "Take them over SSH from a control plane that runs this version, and from no site.")
+          "Copy them over SSH from a control plane that runs this version, instead of downloading.")
   private Optional<String> node = Optional.empty();
 
   @Mixin private OptionalInventory inventoryOptions = new OptionalInventory();
@@ -134,7 +134,7 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
       paramLabel = "amd64|arm64",
       converter = ArchitectureChoice.class,
       completionCandidates = ArchitectureChoice.Names.class,
-      description = "For which machines; may be given several times (default: amd64).")
+      description = "Target architecture. Repeatable (default: amd64).")
   private List<Architecture> architectures = new ArrayList<>();
 
   public FetchCommand() {
@@ -195,7 +195,7 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
       if (!OF_BOTH.contains(name) && OF_SITES.contains(name) == node.isPresent()) {
         throw new InputException(
             name + (node.isPresent() ? " can't be used with" : " is only for") + " --from-node",
-            Next.words("leave it out"));
+            Next.words("omit it"));
       }
     }
   }
@@ -229,7 +229,7 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
                 + " is complete in "
                 + result.folder()
                 + (result.fetched() == 0
-                    ? ": nothing was downloaded, all was there"
+                    ? ": nothing was downloaded, all files were present"
                     : ": "
                         + result.fetched()
                         + " of "
@@ -246,9 +246,9 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
                 + got.architecture()
                 + (got.trouble().isPresent()
                     ? isSpared(got)
-                        ? " is not on the site; only hosts with an old glibc need it"
+                        ? " is not available; only hosts with an old glibc need it"
                         : " is missing"
-                    : got.isNew() ? " is new" : " was there")));
+                    : got.isNew() ? " is new" : " was already present")));
     System.out.flush();
     List<Trouble> troubles =
         Stream.concat(
@@ -281,7 +281,7 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
         sites().equals(Sites.OFFICIAL)
             ? Optional.empty()
             : Optional.of(
-                Next.kubegraft(words(versions, "")).as("takes it from the official sites")));
+                Next.kubegraft(words(versions, "")).as("downloads it from the official sites")));
   }
 
   /// The same command for these versions.

@@ -39,31 +39,30 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = {
-      "Upgrade Kubernetes, over several minor versions if need be: control planes one by one with"
-          + " kubeadm, then each node's kubelet, drained where that is necessary. With another minor"
-          + " version etcd, containerd, runc and CoreDNS go along; the pod network stays as it is.",
+      "Upgrade Kubernetes, with etcd, containerd and CoreDNS.",
+      "Goes through each minor version: the control planes one at a time with kubeadm, then each kubelet, drained where necessary. The pod network is not upgraded.",
       "Shows the plan and asks for confirmation first."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything is done, or there was nothing to do",
-      "2:--plan --detailed-exitcode: there is something to do",
-      "3:the inventory or the command line is wrong; no host was contacted",
+      "0:success, or there was nothing to do",
+      "2:--plan --detailed-exitcode: there are changes",
+      "3:invalid inventory or command line; no host was contacted",
       "4:refused: nothing was changed",
-      "5:some nodes are upgraded, others failed or were left out",
-      "6:no node is upgraded",
-      "7:stopped by --until or --pause; nothing has failed",
-      "129, 130, 143:interrupted (the terminal went away, Ctrl-C, SIGTERM)"
+      "5:some nodes were upgraded, others failed or were skipped",
+      "6:no node was upgraded",
+      "7:stopped by --until or --pause; nothing failed",
+      "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Show what would be done",
       "  kubegraft upgrade --to 1.36 -i inventory.ini --plan",
-      "  # Do it, also after an interrupted run",
+      "  # Apply it, or resume an interrupted run",
       "  kubegraft upgrade --to 1.36 -i inventory.ini",
-      "  # With releases that `kubegraft fetch` has downloaded, and etcd as it is",
-      "  kubegraft upgrade --to 1.36 --programs releases --keep etcd -i inventory.ini"
+      "  # With artifacts from `kubegraft fetch`, and without upgrading etcd",
+      "  kubegraft upgrade --to 1.36 --artifacts releases --keep etcd -i inventory.ini"
     })
 public final class UpgradeCommand implements Callable<Integer>, PlanningCommand {
   @Option(
@@ -71,15 +70,17 @@ public final class UpgradeCommand implements Callable<Integer>, PlanningCommand 
       required = true,
       paramLabel = "VERSION",
       description =
-          "For example 1.36.3, or 1.36: the newest 1.36, or the one with which this upgrade began.")
+          "For example 1.36.3, or 1.36: the newest 1.36, or the one that an unfinished upgrade"
+              + " started with.")
   private String version = "";
 
   @Option(
-      names = "--programs",
-      paramLabel = "FOLDER",
+      names = "--artifacts",
+      paramLabel = "DIR",
       description =
-          "Take releases only from this folder of `kubegraft fetch`. Without it they are downloaded"
-              + " to ~/.cache/kubegraft/releases, from the inventory's mirrors if it names any.")
+          "Use only the releases in this `kubegraft fetch` directory. By default they are"
+              + " downloaded to ~/.cache/kubegraft/releases, from the inventory's mirrors if it has"
+              + " any.")
   private Optional<String> folder = Optional.empty();
 
   @Option(
@@ -91,17 +92,16 @@ public final class UpgradeCommand implements Callable<Integer>, PlanningCommand 
   private Optional<String> limit = Optional.empty();
 
   @Option(
-      names = "--check",
+      names = "--health-check",
       paramLabel = "COMMAND",
       description =
-          "Run this here before anything is changed, after each version's control planes, and after"
-              + " each node or group of nodes: COMMAND VERSION NODE…; continue only if it succeeds.")
+          "Run this locally before any change, after each version's control planes, and after"
+              + " each wave, as COMMAND VERSION NODE…; continue only if it succeeds.")
   private Optional<String> check = Optional.empty();
 
   @Option(
       names = "--pause",
-      description =
-          "Ask before each further version on the way, also with --yes. Needs a terminal.")
+      description = "Prompt before each further minor version, even with --yes. Needs a terminal.")
   private boolean pause;
 
   @Mixin private SourceOptions sources = new SourceOptions();
@@ -120,8 +120,7 @@ public final class UpgradeCommand implements Callable<Integer>, PlanningCommand 
       names = "--accept-removed-api",
       paramLabel = "GROUP/VERSION",
       description =
-          "Continue although clients have used this API, which a version on the way removes. May be"
-              + " given more than once.")
+          "Continue although clients have used this API, which the upgrade removes. Repeatable.")
   private List<String> acceptedApis = List.of();
 
   @Override
@@ -135,7 +134,7 @@ public final class UpgradeCommand implements Callable<Integer>, PlanningCommand 
     Stops stops = stops();
     if (stage.isWanted() && (pause || stops.until().isPresent())) {
       throw new InputException(
-          "--until and --pause are for the real run, not for --stage",
+          "--until and --pause can't be used with --stage",
           Next.kubegraft(CommandLineText.planned(spec, "--until", "--pause")));
     }
     Inventory inventory = sources.read();
@@ -169,10 +168,10 @@ public final class UpgradeCommand implements Callable<Integer>, PlanningCommand 
                 new InputException(
                     "`"
                         + version
-                        + "` is no released version of Kubernetes, such as 1.36 or 1.36.3",
+                        + "` is not a released Kubernetes version, such as 1.36 or 1.36.3",
                     Next.kubegraft(
                         "upgrade --to 1.36"
-                            + folder.map(path -> " --programs " + Shell.word(path)).orElse("")))),
+                            + folder.map(path -> " --artifacts " + Shell.word(path)).orElse("")))),
         folder.orElseGet(() -> ReleaseCache.folder(System.getenv()).toString()),
         beside.companions(),
         limit.map(pattern -> Inventories.select(sources.read(), "--limit", List.of(pattern))),

@@ -28,7 +28,7 @@ public record StoredKeys(SortedMap<String, Revisions> all) {
         .map(line -> line.split(" "))
         .forEach(words -> {
           if (words.length != 3) {
-            throw new IllegalArgumentException("a line is no key with two revisions");
+            throw new IllegalArgumentException("a line is not a key with two revisions");
           }
           all.put(
               new String(Base64.getDecoder().decode(words[0]), StandardCharsets.UTF_8),

@@ -65,14 +65,14 @@ public record CaChange(String kept, String dropped) {
     Stream<String> signed =
         toReplace(has).stream()
             .filter(it -> stage != Rotation.Stage.USE && (servers || !it.use().isCheckedByOthers()))
-            .map(it -> it.path() + " is still of the CA that goes");
+            .map(it -> it.path() + " is still signed by the CA that will be dropped");
     Stream<String> shown =
         has.all().stream()
             .filter(it -> servers && it.issuer().equals(Optional.of(kept)))
             .filter(it -> !it.shownInstead().isEmpty())
-            .map(it -> "its server does not show " + it.path() + " yet");
+            .map(it -> "its server does not present " + it.path() + " yet");
     return distrusting(has)
-        .map(path -> path + " lacks the CA that stays")
+        .map(path -> path + " lacks the CA that will be kept")
         .or(() -> Stream.concat(signed, shown).findFirst());
   }
 }

@@ -89,7 +89,7 @@ public record HostCertificates(
             it.keyPath().equals(certificate.keyPath()) && !it.path().equals(certificate.path()))
         .findFirst()
         .map(other ->
-            "%s is the key of both %s and %s. Give each program's setting a copy of its own"
+            "%s is the key of both %s and %s. Give each component its own copy"
                 .formatted(certificate.keyPath(), certificate.path(), other.path()));
   }
 
@@ -173,7 +173,6 @@ public record HostCertificates(
     return off <= MOST_SKEW
         ? Optional.empty()
         : Optional.of(
-            "its clock is %s %s that of this machine"
-                .formatted(much, skew > 0 ? "ahead of" : "behind"));
+            "its clock is %s %s this machine's".formatted(much, skew > 0 ? "ahead of" : "behind"));
   }
 }

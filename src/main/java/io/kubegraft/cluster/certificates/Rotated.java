@@ -5,8 +5,8 @@ import java.util.Locale;
 /// What `certs rotate` replaces.
 public enum Rotated {
   CA("CA"),
-  ETCD_CA("CA of etcd"),
-  FRONT_PROXY_CA("CA of the front proxy"),
+  ETCD_CA("etcd CA"),
+  FRONT_PROXY_CA("front proxy CA"),
   SERVICE_ACCOUNT_KEY("service account key"),
   ENCRYPTION_KEY("encryption key");
 

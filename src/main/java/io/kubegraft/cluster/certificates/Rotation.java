@@ -138,7 +138,7 @@ public record Rotation(
   public String command() {
     return "certs rotate "
         + what.id()
-        + (reached.isBefore(Stage.READY) ? (back ? " --back" : "") : " --finish");
+        + (reached.isBefore(Stage.READY) ? (back ? " --rollback" : "") : " --finish");
   }
 
   public Next goesOn() {
@@ -149,8 +149,8 @@ public record Rotation(
     return "the rotation of the "
         + what.inWords()
         + switch (reached) {
-          case READY -> " waits for its last round";
-          case LATE -> " has ended without " + String.join(", ", absent);
+          case READY -> " is waiting for its last round";
+          case LATE -> " finished without " + String.join(", ", absent);
           default -> " is in round " + reached.round() + " of 3";
         };
   }

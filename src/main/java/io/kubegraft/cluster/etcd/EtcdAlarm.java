@@ -8,7 +8,7 @@ import java.util.Optional;
 /// somebody disarms it.
 public enum EtcdAlarm {
   NOSPACE("its database has reached its quota, and etcd accepts no writes (alarm NOSPACE)"),
-  CORRUPT("its data differ from those of the other members (alarm CORRUPT)");
+  CORRUPT("its data differs from the other members' (alarm CORRUPT)");
 
   private final String words;
 

@@ -26,15 +26,16 @@ public record StoreReport(
     Optional<MemberData> data = Optional.ofNullable(onHosts.get(member.id()));
     boolean ill = !member.health().isHealthy() && !member.learner() && !member.name().isEmpty();
     return data.flatMap(MemberData::rebuilt)
-        .map(_ -> "it is being built anew, and that has not ended")
+        .map(_ -> "its rebuild has not finished")
         .or(() -> data.filter(_ -> ill).flatMap(MemberData::damage))
         .or(() ->
             data.filter(it -> ill && it.listed().size() == 1 && etcd.voters().size() > 1)
                 .map(_ ->
-                    "its data are lost: it has begun a new cluster of its own. Kubelets that ask an API server which reads from it stop their pods"))
+                    "its data is lost: it started a new cluster of its own. Kubelets stop their pods if"
+                        + " their API server reads from it"))
         .or(() ->
             hashes
                 .filter(it -> it.isOdd(member.id(), etcd.voters().size()))
-                .map(_ -> "its data differ from those of the other members"));
+                .map(_ -> "its data differs from the other members'"));
   }
 }

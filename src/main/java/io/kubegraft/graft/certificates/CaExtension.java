@@ -43,7 +43,7 @@ record CaExtension(Host host, CertificateAction.Extend action) implements Work {
         .toInstant()
         .isBefore(Instant.now().plus(Duration.ofDays(action.days() - 1)))) {
       throw new TrustFiles(host)
-          .failure(Code.CERTIFICATE_RENEWAL, action.ca().path() + " ends as soon as before");
+          .failure(Code.CERTIFICATE_RENEWAL, action.ca().path() + " expires no later than before");
     }
   }
 }

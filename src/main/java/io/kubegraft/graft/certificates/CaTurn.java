@@ -170,7 +170,7 @@ final class CaTurn {
               : server.use().isCheckedByOthers()
                   && server.issuer().filter(change.both()::contains).isPresent();
       if (ours && server.shown().isEmpty()) {
-        return Optional.of("no server answers with " + server.path());
+        return Optional.of("no server responds with " + server.path());
       }
       boolean kubelet =
           server.use() == CertificateUse.KUBELET_SERVING && rotation.what() == Rotated.CA;

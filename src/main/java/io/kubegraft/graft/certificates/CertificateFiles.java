@@ -68,7 +68,7 @@ record CertificateFiles(
         String folder = FOLDER + "/" + all.size();
         all.put(old, byOld.computeIfAbsent(old.encoded(), _ -> make(folder, item, old, found)));
       }
-      progress.at("putting them in place");
+      progress.at("installing them");
       all.forEach((old, made) ->
           host.must(
               script("install " + old.path())
@@ -180,7 +180,7 @@ record CertificateFiles(
   /// @return the first line of the answer of this host's API server to a client with it
   String answerTo(HostCertificate client) {
     return host.run(
-            script("ask the API server")
+            script("query the API server")
                 .arguments(List.of(FOLDER, client.keyPath(), client.encoded()))
                 .then("trap 'rm -rf \"$1\"' EXIT; accepted \"$@\""),
             LIMIT)
@@ -189,7 +189,7 @@ record CertificateFiles(
   }
 
   HostCertificate find(HostCertificates found, Item item) {
-    return lookUp(found, item).orElseThrow(() -> failure(item, "it is no longer there"));
+    return lookUp(found, item).orElseThrow(() -> failure(item, "it no longer exists"));
   }
 
   private static Optional<HostCertificate> lookUp(HostCertificates found, Item item) {

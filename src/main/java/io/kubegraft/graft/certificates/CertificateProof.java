@@ -93,7 +93,7 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
   private Optional<String> notInUse(HostCertificates found) {
     for (String program : batch().restarts()) {
       if (!program.equals("kube-apiserver") && !found.started().containsKey(program)) {
-        return Optional.of(program + " does not run");
+        return Optional.of(program + " is not running");
       }
     }
     return batch().items().stream()
@@ -101,7 +101,9 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
         .map(item -> files.find(found, item))
         .filter(it -> it.shown().isEmpty() || !it.shownInstead().isEmpty())
         .map(it ->
-            (it.shown().isEmpty() ? "no server answers with " : "its server still shows the old ")
+            (it.shown().isEmpty()
+                    ? "no server responds with "
+                    : "its server still presents the old ")
                 + it.path())
         .findFirst();
   }
@@ -114,7 +116,7 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
     }
     return !batch().has(CertificateUse.APISERVER_ETCD_CLIENT) || cluster.etcd().state().hasQuorum()
         ? Optional.empty()
-        : Optional.of("etcd does not answer to the API server's new certificate");
+        : Optional.of("etcd does not accept the API server's new certificate");
   }
 
   private Optional<String> refused(HostCertificate client) {
@@ -125,7 +127,7 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
             "its API server does not accept "
                 + client.path()
                 + ": "
-                + (answer.isEmpty() ? "no answer" : answer));
+                + (answer.isEmpty() ? "no response" : answer));
   }
 
   private static Optional<String> silent(LiveCluster cluster, String node, Instant started) {
@@ -164,7 +166,7 @@ record CertificateProof(CertificateFiles files, List<String> through, Duration l
       try (LiveCluster cluster = LiveCluster.on(files.hosts().apply(host))) {
         return question.apply(cluster);
       } catch (KubernetesClientException | ObserveException | RemoteException e) {
-        why = "the API can't be asked through " + host + ": " + ApiWords.of(e);
+        why = "the API can't be queried through " + host + ": " + ApiWords.of(e);
       }
     }
     return Optional.of(why);

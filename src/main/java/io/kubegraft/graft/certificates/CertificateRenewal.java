@@ -115,7 +115,10 @@ public final class CertificateRenewal implements Work {
           || now.replaces().isPresent() == proof.isPresent()) {
         throw new StepException(
             Code.CERTIFICATE_RENEWAL,
-            files.host().name() + ": something else has changed " + item.path() + " meanwhile",
+            files.host().name()
+                + ": something else has changed "
+                + item.path()
+                + " in the meantime",
             Next.kubegraft("certs").thenApply());
       }
     }

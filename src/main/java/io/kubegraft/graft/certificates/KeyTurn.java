@@ -115,7 +115,7 @@ record KeyTurn(Host host, Pair own, Stage stage, Rotation rotation, ServerRestar
                     ? Optional.empty()
                     : Optional.of(
                         host.name()
-                            + ": its API server does not sign or accept tokens as its files say");
+                            + ": its API server does not sign or accept tokens as configured");
               },
               Code.ROTATION,
               Next.kubectl("get --raw /openid/v1/jwks").thenApply());

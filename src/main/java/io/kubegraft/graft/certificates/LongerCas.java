@@ -56,7 +56,7 @@ record LongerCas(Fleet fleet, Host host, List<Longer> cas, Consumer<Progress> lo
     TrustFiles files = new TrustFiles(host);
     return TrustFiles.ca(files.encoded(ca.path()), ca.publicKey())
         .orElseThrow(
-            () -> files.failure(Code.CERTIFICATE_RENEWAL, ca.path() + " has another CA by now"));
+            () -> files.failure(Code.CERTIFICATE_RENEWAL, ca.path() + " now has a different CA"));
   }
 
   static void put(TrustFiles files, X509Certificate next, Predicate<Place> where) {

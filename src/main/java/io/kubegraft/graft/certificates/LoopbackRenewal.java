@@ -38,7 +38,7 @@ final class LoopbackRenewal implements Work {
 
   private Optional<String> missing() {
     return before.containsAll(serials())
-        ? Optional.of("shows no new loopback certificate")
+        ? Optional.of("presents no new loopback certificate")
         : Optional.empty();
   }
 

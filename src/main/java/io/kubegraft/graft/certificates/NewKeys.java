@@ -30,7 +30,7 @@ record NewKeys(Host host, Host donor, TrustAction.Keys action, Rotation rotation
       try {
         make(files, own, from, to);
       } catch (GeneralSecurityException | IOException e) {
-        throw files.failure(Code.ROTATION, "no new key was made: " + e.getMessage());
+        throw files.failure(Code.ROTATION, "no new key was generated: " + e.getMessage());
       }
       return;
     }

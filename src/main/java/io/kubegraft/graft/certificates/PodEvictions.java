@@ -181,7 +181,7 @@ final class PodEvictions implements Work {
       if (!going.isEmpty()) {
         // One more look after the last is gone: by then its controller has counted.
         going.removeIf(api.pods()::isGone);
-        return Optional.of("a pod of " + any.workload() + " has not ended");
+        return Optional.of("a pod of " + any.workload() + " has not terminated");
       }
       if ((any.isReplica() || any.isOfDaemonSet())
           && !gate.terms().accepted().contains(any.workload())) {
@@ -207,7 +207,7 @@ final class PodEvictions implements Work {
         going.add(waiting.removeFirst());
         evicted.add(pod);
       }
-      return Optional.of("a pod of " + any.workload() + " has not ended");
+      return Optional.of("a pod of " + any.workload() + " has not terminated");
     }
   }
 

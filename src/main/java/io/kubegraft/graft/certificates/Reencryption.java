@@ -54,10 +54,10 @@ record Reencryption(
     if (!refused.isEmpty() && !check()) {
       throw new StepException(
           Code.ROTATION,
-          "the API server has refused to store these again:" + Many.lines(refused),
-          Next.words("let them be changed, or delete them").thenApply());
+          "the API server refused to rewrite these:" + Many.lines(refused),
+          Next.words("allow them to be updated, or delete them").thenApply());
     }
-    return "stored again";
+    return "rewritten";
   }
 
   @Override
@@ -66,12 +66,13 @@ record Reencryption(
     if (!left.isEmpty()) {
       throw new StepException(
           Code.ROTATION,
-          "etcd still has these under the key that goes:" + Many.lines(left),
+          "etcd still has these encrypted with the key that will be dropped:" + Many.lines(left),
           Next.words(
-                  "if their namespace is gone, create it again. If they are this cluster's, and its API no longer has them, delete them with etcdctl del")
+                  "if their namespace is gone, create it again. If they belong to this cluster but its"
+                      + " API no longer lists them, delete them with etcdctl del")
               .thenApply()
               .then(
-                  Next.kubegraft("certs rotate encryption-key --back")
+                  Next.kubegraft("certs rotate encryption-key --rollback")
                       .as("if they belong to another cluster that shares this etcd")));
     }
   }

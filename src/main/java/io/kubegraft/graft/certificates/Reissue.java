@@ -88,10 +88,10 @@ record Reissue(
     X509Certificate old = old();
     if (Stream.concat(Stream.of(ca), before.stream())
         .noneMatch(it -> CertificateProbe.isSignedBy(old, it))) {
-      return Optional.of("its CA has not signed the old certificate");
+      return Optional.of("its CA did not sign the old certificate");
     }
     if (old.getBasicConstraints() >= 0) {
-      return Optional.of("the old certificate is that of a CA");
+      return Optional.of("the old certificate is a CA certificate");
     }
     return key.isSignedBy(old.getPublicKey())
         ? worker.flatMap(it -> it.objection(held))
@@ -221,7 +221,7 @@ record Reissue(
         new JcaX509CertificateConverter()
             .getCertificate(next.build(new Elsewhere(ca.orElse(old).getPublicKey(), signing)));
     if (!CertificateProbe.isSignedBy(made, ca.orElse(made))) {
-      throw new GeneralSecurityException("the key that has signed is not that of its CA");
+      throw new GeneralSecurityException("the signing key does not belong to its CA");
     }
     return made;
   }

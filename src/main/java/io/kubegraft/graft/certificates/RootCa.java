@@ -42,10 +42,10 @@ record RootCa(ConfigMaps maps, Host host, String path) {
                 Optional.of(maps.namespacesWithRootCa(other))
                     .filter(left -> !left.isEmpty())
                     .map(left ->
-                        "ConfigMap kube-root-ca.crt is still as it was in " + Many.names(left)),
+                        "ConfigMap kube-root-ca.crt has not been updated in " + Many.names(left)),
             Code.ROTATION,
             Next.kubectl("-n kube-system logs -l component=kube-controller-manager")
-                .then(Next.words("if one is immutable, delete it: Kubernetes makes it again"))
+                .then(Next.words("if one is immutable, delete it: Kubernetes recreates it"))
                 .thenApply());
   }
 }

@@ -27,7 +27,7 @@ record RotationGate(Fleet fleet, LiveCluster cluster, TrustAction.Gate action, R
     if (!objections.isEmpty()) {
       throw new StepException(
           Code.ROTATION,
-          "the rotation does not go on, and nothing was dropped:" + Many.lines(objections),
+          "the rotation can't continue, and nothing was dropped:" + Many.lines(objections),
           Next.apply());
     }
     cluster.api().rotations().save(rotation.at(action.stage(), action.absent()), false);
@@ -62,7 +62,9 @@ record RotationGate(Fleet fleet, LiveCluster cluster, TrustAction.Gate action, R
                 action.source(),
                 rotation,
                 action.stage())
-            .stale().stream().map(key -> "etcd has " + key + " under the key that goes").toList()
+            .stale().stream()
+                .map(key -> "etcd has " + key + " encrypted with the key that will be dropped")
+                .toList()
         : List.of();
   }
 }

@@ -33,8 +33,8 @@ record SigningAsked(Host host, CertificateAction.Ask action) implements Work {
             .of(action.use())
             .filter(it -> it.path().equals(action.path()))
             .findFirst()
-            .orElseThrow(() ->
-                files.failure(Code.CERTIFICATE_RENEWAL, action.path() + " is no longer there"));
+            .orElseThrow(
+                () -> files.failure(Code.CERTIFICATE_RENEWAL, action.path() + " no longer exists"));
     // Apart from the directory of a batch, which another step on this host may delete.
     String directory = CertificateFiles.FOLDER + "-" + Path.of(action.file()).getFileName();
     try {
@@ -71,7 +71,9 @@ record SigningAsked(Host host, CertificateAction.Ask action) implements Work {
   public void verify(Progress progress) {
     if (!read().trust().requested().containsKey(action.path())) {
       throw new TrustFiles(host)
-          .failure(Code.CERTIFICATE_RENEWAL, "no key waits for the answer to " + action.file());
+          .failure(
+              Code.CERTIFICATE_RENEWAL,
+              "there is no pending key for the signed certificate of " + action.file());
     }
   }
 }

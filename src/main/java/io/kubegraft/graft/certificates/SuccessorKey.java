@@ -27,7 +27,7 @@ record SuccessorKey(String publicKey, String proof) {
             .orElseThrow(() -> new GeneralSecurityException("its key is neither RSA nor ECDSA"));
     List<String> lines =
         host.must(
-                Script.of("make a key", "graft/certificates/new-key.sh")
+                Script.of("generate a key", "graft/certificates/new-key.sh")
                     .with("folder", directory)
                     .with("old", old.encoded())
                     .with("key", old.keyPath())
@@ -37,7 +37,7 @@ record SuccessorKey(String publicKey, String proof) {
             .lines()
             .toList();
     if (lines.size() != 2) {
-      throw new GeneralSecurityException("openssl has made no key");
+      throw new GeneralSecurityException("openssl generated no key");
     }
     return new SuccessorKey(lines.getFirst(), lines.getLast());
   }

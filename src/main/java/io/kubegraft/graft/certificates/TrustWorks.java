@@ -134,7 +134,7 @@ public record TrustWorks(
           case TrustAction.Gate gate ->
               gate.stage() == Stage.READY
                   ? "round 2 is finished"
-                  : "round " + gate.stage().round() + " goes on";
+                  : "round " + gate.stage().round() + " continues";
           case TrustAction.Turn _ -> "in use";
           case TrustAction.Forget _, TrustAction.End _ -> "deleted";
           default -> "written";
@@ -142,7 +142,8 @@ public record TrustWorks(
         holds,
         files()
             .failure(
-                Code.ROTATION, "something else has undone this meanwhile: " + action.headline()));
+                Code.ROTATION,
+                "something else has undone this in the meantime: " + action.headline()));
   }
 
   /// The host's mark comes last, and says that all before it was proven.
@@ -183,7 +184,7 @@ public record TrustWorks(
     Rotation rotation =
         rotations.of(what).orElse(Rotation.begun(what, ID.format(cluster.api().time().instant())));
     if (!rotation.canTurn()) {
-      throw files().failure(Code.ROTATION, "round 3 has begun meanwhile");
+      throw files().failure(Code.ROTATION, "round 3 has started in the meantime");
     }
     // Pods that have both CAs need nothing more; those with a token of the other key do.
     rotations.save(rotation.toward(back), !what.isCa() && rotation.back() != back);
@@ -195,7 +196,9 @@ public record TrustWorks(
       throw files()
           .failure(
               Code.ROTATION,
-              "nothing was changed: " + rotation.inWords() + ", and this step is of another stage");
+              "nothing was changed: "
+                  + rotation.inWords()
+                  + ", and this step belongs to another stage");
     }
     if (turn.what().isCa()) {
       CaTurn ca = new CaTurn(fleet::host, host, turn, rotation);

@@ -61,7 +61,7 @@ public final class AddressRelease implements Work {
 
   private boolean podMayRun() {
     return !host.must(
-            Script.of("look for kube-vip's pod", "graft/controlplane/kube-vip-pod.sh")
+            Script.of("find kube-vip's pod", "graft/controlplane/kube-vip-pod.sh")
                 .then("unit_process kubelet; kube_vip_pod"),
             LIMIT)
         .isBlank();
@@ -98,7 +98,7 @@ public final class AddressRelease implements Work {
   /// On any interface: also on lo it keeps this host from reaching the others at the address.
   private boolean hasAddress() {
     return !host.must(
-            Script.of("look for the virtual address")
+            Script.of("find the virtual IP")
                 .arguments(action.addresses())
                 .then("for a; do ip -o addr show to \"$a\"; done"),
             LIMIT)
@@ -124,7 +124,7 @@ public final class AddressRelease implements Work {
                 part -> part.equals(ApiFront.KEEPALIVED) ? stops : !part.equals(ApiFront.HAPROXY))
             .collect(Collectors.joining(" "));
     RunningKeepalived running = new RunningKeepalived(host);
-    progress.at("giving the virtual address up");
+    progress.at("releasing the virtual IP");
     goesOn.ifPresent(it ->
         running.change(
             it, it.without(action.addresses()), () -> progress.at("reloading keepalived")));
@@ -141,7 +141,7 @@ public final class AddressRelease implements Work {
           .until(this::unanswered, Code.VIRTUAL_ADDRESS, Next.kubegraft("status").thenApply());
     } catch (RuntimeException e) {
       host.run(
-          Script.of("take the virtual address back", "graft/controlplane/address-again.sh")
+          Script.of("reclaim the virtual IP", "graft/controlplane/address-again.sh")
               .with("parts", parts),
           LIMIT);
       goesOn.ifPresent(it -> running.change(it.without(action.addresses()), it, () -> {}));
@@ -160,7 +160,7 @@ public final class AddressRelease implements Work {
         "another control plane has the address"
             + (goesOn.isPresent() ? "; keepalived stays for its other addresses" : "");
     if (!servesTheApi()) {
-      return done + (haproxy().isPresent() ? "; haproxy stays, it serves others, too" : "");
+      return done + (haproxy().isPresent() ? "; haproxy stays because it has other backends" : "");
     }
     progress.at("stopping haproxy");
     host.must(
@@ -182,7 +182,7 @@ public final class AddressRelease implements Work {
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          "no other control plane answers at " + action.endpoint() + ": " + PlainWords.of(e));
+          "no other control plane responds at " + action.endpoint() + ": " + PlainWords.of(e));
     }
   }
 
@@ -191,7 +191,7 @@ public final class AddressRelease implements Work {
     if (!check()) {
       throw new StepException(
           Code.VIRTUAL_ADDRESS,
-          host.name() + ": it still takes part in the API's virtual address",
+          host.name() + ": it can still hold the API's virtual IP",
           Next.on(host.name(), "systemctl status keepalived haproxy; pgrep -a kube-vip")
               .thenApply());
     }

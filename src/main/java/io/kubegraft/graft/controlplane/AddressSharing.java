@@ -74,13 +74,13 @@ public final class AddressSharing implements Work {
     if (has(ApiFront.KEEPALIVED)) {
       KeepalivedConfig config = KeepalivedUpdate.config(newcomer, action.addresses());
       demandNoOtherInstance(config);
-      progress.at("listening for the host that has the virtual address");
+      progress.at("listening for the host that holds the virtual IP");
       demandHeard(config);
       progress.at("starting keepalived");
       start(ApiFront.KEEPALIVED, wanted);
-      progress.at("watching that only one host has the virtual address");
+      progress.at("checking that only one host holds the virtual IP");
       watch(config.interval(action.addresses()), progress);
-      progress.at("asking keepalived whether it could take the address over");
+      progress.at("checking that keepalived could take over the virtual IP");
       awaitAble(progress);
     }
     if (has(ApiFront.KUBE_VIP)) {
@@ -97,13 +97,13 @@ public final class AddressSharing implements Work {
     if (config.hasOtherThan(action.addresses())) {
       throw new StepException(
           Code.VIRTUAL_ADDRESS,
-          "%s: its keepalived has an instance for another address than %s, in %s; it was left as it is"
+          "%s: its keepalived has an instance for an address other than %s, in %s; it was left unchanged"
               .formatted(
                   newcomer.name(), addresses(), String.join(" or ", config.texts().keySet())),
           Next.words(
-                  "take that instance out on "
+                  "remove that instance on "
                       + newcomer.name()
-                      + ", and put it back when the host has been added")
+                      + ", and restore it after the host is added")
               .thenApply());
     }
   }
@@ -190,13 +190,12 @@ public final class AddressSharing implements Work {
       throw new StepException(
           Code.VIRTUAL_ADDRESS,
           newcomer.name()
-              + ": nothing of keepalived on the other control planes arrives here, so two hosts"
-              + " would have "
+              + ": no VRRP traffic from the other control planes arrives here, so two hosts would hold "
               + addresses()
               + "; keepalived was not started",
           Next.words(
-                  "let VRRP (IP protocol 112, multicast 224.0.0.18) pass between the control"
-                      + " planes, in firewalls and switches")
+                  "allow VRRP (IP protocol 112, multicast 224.0.0.18) between the control planes, in"
+                      + " firewalls and switches")
               .thenApply());
     }
   }
@@ -221,7 +220,7 @@ public final class AddressSharing implements Work {
             () ->
                 Processes.runs(newcomer, ApiFront.KEEPALIVED)
                     ? Optional.empty()
-                    : Optional.of(newcomer.name() + ": keepalived does not run yet"),
+                    : Optional.of(newcomer.name() + ": keepalived is not running yet"),
             Code.VIRTUAL_ADDRESS,
             Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"));
     for (int look = 0; look < LOOKS * interval; look++) {
@@ -232,9 +231,9 @@ public final class AddressSharing implements Work {
             newcomer.name()
                 + ": it took "
                 + addresses()
-                + " while another control plane has it; keepalived was stopped here",
+                + " while another control plane holds it; keepalived was stopped here",
             Next.words(
-                    "let VRRP (IP protocol 112) through the firewall of "
+                    "allow VRRP (IP protocol 112) through the firewall of "
                         + newcomer.name()
                         + ", and compare keepalived's configuration with the others'")
                 .then(Next.on(newcomer.name(), "journalctl -n 20 -u keepalived"))
@@ -305,7 +304,7 @@ public final class AddressSharing implements Work {
     if (left.isPresent()) {
       throw new StepException(
           Code.VIRTUAL_ADDRESS,
-          newcomer.name() + ": " + left.get() + " is not as it was just set up",
+          newcomer.name() + ": " + left.get() + " differs from what was just configured",
           Next.on(newcomer.name(), "systemctl status haproxy keepalived"));
     }
   }

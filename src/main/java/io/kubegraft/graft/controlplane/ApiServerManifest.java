@@ -61,7 +61,7 @@ final class ApiServerManifest {
     String after = String.join(",", etcdServers);
     Matcher matcher = line(ETCD_SERVERS).matcher(text);
     if (matcher.results().count() != 1) {
-      throw unsafe("--etcd-servers is there more than once");
+      throw unsafe("--etcd-servers appears more than once");
     }
     matcher.reset();
     if (!matcher.find()) {

@@ -122,9 +122,9 @@ public final class ApiServerUpdate implements Work {
     ApiServerManifest manifest = pod.manifest();
     Set<String> missing = missingSans(manifest);
     if (!missing.isEmpty()) {
-      progress.at("making a new certificate");
+      progress.at("issuing a new certificate");
       reissue(manifest);
-      done.add("certificate made for " + String.join(", ", missing));
+      done.add("certificate issued for " + String.join(", ", missing));
     }
     boolean asks = manifest.asks(action.etcdServers());
     progress.at(asks ? "waiting for the API server" : "changing --etcd-servers");
@@ -180,7 +180,7 @@ public final class ApiServerUpdate implements Work {
     String said =
         host.must(
             Script.of(
-                    "make a new certificate for the API server",
+                    "issue a new certificate for the API server",
                     "graft/controlplane/apiserver-certificate.sh")
                 .with("cert", certificate)
                 .with("key", key)
@@ -193,7 +193,7 @@ public final class ApiServerUpdate implements Work {
       throw new StepException(
           Code.API_SERVER_UPDATE,
           host.name()
-              + ": kubeadm made a certificate that still does not name "
+              + ": kubeadm issued a certificate that still does not name "
               + String.join(", ", missing),
           Next.on(host.name(), "openssl x509 -noout -text -in " + certificate));
     }

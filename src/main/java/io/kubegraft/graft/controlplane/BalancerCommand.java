@@ -26,9 +26,9 @@ public final class BalancerCommand implements Work {
 
   @Override
   public String act(Progress progress) {
-    progress.at("running the balancer's command");
+    progress.at("running the load balancer hook");
     return new OwnCommand(
-            "the command for the load balancer",
+            "the load balancer hook",
             Code.BALANCER,
             action.command(),
             List.of(action.in() ? "in" : "out", action.nodeName(), action.server()),

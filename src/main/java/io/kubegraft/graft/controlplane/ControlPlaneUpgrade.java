@@ -92,7 +92,7 @@ public final class ControlPlaneUpgrade implements Work {
               + " there");
     }
     if (!api.settings().kubernetesVersion().equals(action.version())) {
-      return Optional.of("kubeadm-config is of " + api.settings().kubernetesVersion());
+      return Optional.of("kubeadm-config is at " + api.settings().kubernetesVersion());
     }
     return Optional.empty();
   }
@@ -296,7 +296,7 @@ public final class ControlPlaneUpgrade implements Work {
               .formatted(
                   host.name(), command, output.exit(), KubeadmOutput.reasonFirst(output.stdout())),
           Next.on(host.name(), "tail -n 30 /var/log/pods/kube-system_kube-*/*/*.log")
-              .as("has the log of what did not start")
+              .as("shows the log of what did not start")
               .thenApply());
     }
   }

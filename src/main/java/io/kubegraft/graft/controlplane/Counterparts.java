@@ -67,7 +67,7 @@ final class Counterparts {
         .orElseThrow(() ->
             new StepException(
                 Code.VIRTUAL_ADDRESS,
-                "%s: no network interface has an address in the place of %s, from which keepalived of %s speaks"
+                "%s: no network interface has an address that corresponds to %s, the VRRP source address of %s"
                     .formatted(newcomer.name(), donors, action.donor()),
                 Next.on(newcomer.name(), "ip -o addr").thenPlan()))
         .address();

@@ -78,7 +78,7 @@ public final class DnsUpgrade implements Work {
             });
     throw new StepException(
         Code.UPGRADE,
-        "CoreDNS %s did not get ready: %s\n%s".formatted(action.to(), failed.get(), back),
+        "CoreDNS %s did not become ready: %s\n%s".formatted(action.to(), failed.get(), back),
         LOOK);
   }
 

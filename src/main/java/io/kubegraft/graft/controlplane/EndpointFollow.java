@@ -34,7 +34,7 @@ public final class EndpointFollow implements Work {
 
   @Override
   public String act(Progress progress) {
-    progress.at("asking for the API at " + action.endpoint());
+    progress.at("connecting to the API at " + action.endpoint());
     String name = HostPort.host(action.endpoint());
     Health ready = cluster.readyAt(host, name, Integer.parseInt(HostPort.port(action.endpoint())));
     if (!ready.isHealthy()) {
@@ -46,7 +46,7 @@ public final class EndpointFollow implements Work {
               + " is "
               + ready.inWords()
               + "; nothing was changed there",
-          Next.on(host.name(), "getent hosts " + name).as("shows where it leads").thenApply());
+          Next.on(host.name(), "getent hosts " + name).as("shows what it resolves to").thenApply());
     }
     return kubeconfigs.act(progress);
   }

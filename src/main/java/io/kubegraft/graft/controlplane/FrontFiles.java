@@ -152,7 +152,7 @@ final class FrontFiles {
             ? ""
             : newcomer
                 .must(
-                    "# look for programs that keepalived calls\nfor f in "
+                    "# look for executables that keepalived calls\nfor f in "
                         + Shell.words(programs)
                         + "; do command -v \"$f\" >/dev/null || echo \"$f\"; done",
                     LIMIT)
@@ -163,7 +163,7 @@ final class FrontFiles {
           newcomer.name()
               + ": keepalived of "
               + donor.name()
-              + " calls programs that are missing here: "
+              + " calls executables that are missing here: "
               + missing.replace("\n", ", "),
           Next.words("install them on " + newcomer.name()).thenApply());
     }

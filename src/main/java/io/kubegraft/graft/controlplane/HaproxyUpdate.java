@@ -66,12 +66,14 @@ public final class HaproxyUpdate implements Work {
                   .arguments(List.of(path)),
               LIMIT);
         });
-    progress.at("waiting until each API server answers through haproxy");
+    progress.at("waiting until each API server responds through haproxy");
     await(host, wanted, action.servers(), progress);
     List<String> left = wanted.leftAlone(action.known());
     return "haproxy uses "
         + String.join(", ", action.servers().keySet().stream().sorted().toList())
-        + (left.isEmpty() ? "" : "; still to one API server alone: " + String.join(", ", left));
+        + (left.isEmpty()
+            ? ""
+            : "; still routed to a single API server: " + String.join(", ", left));
   }
 
   static HaproxyConfig config(Host host) {
@@ -105,7 +107,7 @@ public final class HaproxyUpdate implements Work {
   public void verify(Progress progress) {
     HaproxyConfig config = config(host);
     if (!config.leadsTo(action.servers()) || missing(host, config, action.servers()).isPresent()) {
-      throw failure(config, "does not lead to all API servers");
+      throw failure(config, "does not route to all API servers");
     }
   }
 

@@ -136,7 +136,8 @@ public final class JoinControlPlaneNode implements Work {
                     server.getKey(), points.isEmpty() ? "nowhere" : points, server.getValue()));
       }
       if (new KubeconfigFile(newcomer, server.getKey(), Code.JOIN).isRestartDue()) {
-        return Optional.of(server.getKey() + " was changed, and its reader not restarted");
+        return Optional.of(
+            server.getKey() + " was changed, and the component that reads it was not restarted");
       }
     }
     Health ready = planes.readyOn(newcomer, found.port().get());
@@ -289,8 +290,8 @@ public final class JoinControlPlaneNode implements Work {
           newcomer.name()
               + ": Node "
               + action.nodeName()
-              + " is already a node of this cluster, but no API server answers on the"
-              + " host; nothing was changed there",
+              + " is already a node of this cluster, but no API server responds on the host; nothing"
+              + " was changed there",
           Next.on(newcomer.name(), "systemctl status kubelet; ls /etc/kubernetes/manifests"));
     }
   }

@@ -47,14 +47,14 @@ final class KubeProxyTrial {
     String log = stuck.map(pod -> Rollback.log(() -> kubeProxy.log(pod))).orElse("");
     throw new StepException(
         Code.UPGRADE,
-        "kube-proxy %s does not run%s\n%s%s"
+        "kube-proxy %s is not running%s\n%s%s"
             .formatted(
                 trial.version(),
                 stuck.map(pod -> " on " + pod.node()).orElseGet(() -> ": " + late.orElseThrow()),
                 Rollback.to(trial.before(), () -> putBack(progress)),
                 log),
         Next.kubectl("-n kube-system edit configmap kube-proxy")
-            .as("if the new one refuses a setting")
+            .as("if the new version rejects a setting")
             .thenApply());
   }
 
@@ -65,7 +65,7 @@ final class KubeProxyTrial {
     long steady = seen.stream().filter(pod -> pod.ready() && last.contains(pod)).count();
     return steady >= needed || seen.stream().anyMatch(KubeProxyPod::stuck)
         ? Optional.empty()
-        : Optional.of("%d new pods of kube-proxy are ready (%d needed)".formatted(steady, needed));
+        : Optional.of("%d new kube-proxy pods are ready (%d needed)".formatted(steady, needed));
   }
 
   private boolean isNew(KubeProxyPod pod) {

@@ -69,7 +69,7 @@ final class KubeProxyUpgrade {
   Optional<String> awaitAll(Progress progress) {
     Optional<String> never = neverEnds();
     if (never.isEmpty()) {
-      awaitNone(this::notRunning, "does not run as " + version, Code.NODE_NOT_READY, progress);
+      awaitNone(this::notRunning, "is not running as " + version, Code.NODE_NOT_READY, progress);
     }
     return never;
   }
@@ -145,7 +145,7 @@ final class KubeProxyUpgrade {
   private Optional<String> held() {
     return neverEnds()
         .or(() -> waitsFor(KubeProxyPod::stuck))
-        .map(why -> "kube-proxy was not tried: " + why);
+        .map(why -> "kube-proxy was not tested: " + why);
   }
 
   /// Only the operator can bring its rollout to an end.

@@ -48,7 +48,7 @@ public final class LocalProxyStart implements Work {
         new LocalProxy(action.servers(), action.port(), false, action.image()).files()) {
       write(file);
     }
-    progress.at("waiting until each API server answers through it");
+    progress.at("waiting until each API server responds through it");
     new Waiting(START_LIMIT, PAUSE, progress)
         .until(
             this::missing,
@@ -56,7 +56,7 @@ public final class LocalProxyStart implements Work {
             Next.on(host.name(), "crictl pull " + action.image())
                 .as("must work, unless the node has the image")
                 .thenApply());
-    return "it leads to " + String.join(", ", action.servers());
+    return "it proxies to " + String.join(", ", action.servers());
   }
 
   private void demandNoOther() {
@@ -67,10 +67,10 @@ public final class LocalProxyStart implements Work {
       throw new StepException(
           Code.PROXY,
           host.name()
-              + ": it has an nginx of its own ("
+              + ": it already runs an nginx ("
               + LocalProxy.CONFIGURATION
               + "), which a local proxy would replace; nothing was changed there",
-          Next.words("move that nginx to another host, or use an address in the network")
+          Next.words("move that nginx to another host, or use a load balancer address")
               .then(Next.kubegraft("endpoint api.example.org:6443")));
     }
   }

@@ -67,7 +67,7 @@ final class PodProxies {
       throw new StepException(
           Code.NODE_FILE,
           host.name() + ": " + path + " is not valid YAML, so its proxy variables can't be read",
-          Next.on(host.name(), "cat " + path).as("mend it").thenApply());
+          Next.on(host.name(), "cat " + path).as("fix it").thenApply());
     }
   }
 

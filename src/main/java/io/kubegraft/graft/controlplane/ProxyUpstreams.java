@@ -83,7 +83,7 @@ public final class ProxyUpstreams implements Work {
           progress.at("reloading nginx");
           host.must(Script.of("reload nginx", "graft/controlplane/nginx-reload.sh"), LIMIT);
         });
-    progress.at("waiting until each API server answers through the proxy");
+    progress.at("waiting until each API server responds through the proxy");
     awaitReached(upstreams(), progress);
     return "local proxy uses " + String.join(", ", action.servers());
   }

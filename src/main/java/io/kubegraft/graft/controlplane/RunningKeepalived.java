@@ -40,7 +40,7 @@ record RunningKeepalived(Host host) {
                   .toList();
           if (!fresh.isEmpty()) {
             throw new StepException(
-                Code.PROXY, "keepalived -t says: " + String.join("; ", fresh), next());
+                Code.PROXY, "keepalived -t reports: " + String.join("; ", fresh), next());
           }
           ask("reload");
         });
@@ -69,8 +69,8 @@ record RunningKeepalived(Host host) {
     } else if (output.stdout().isEmpty()) {
       return Optional.of(
           host.name()
-              + ": keepalived writes no keepalived.data into its temporary folder on USR1, so it"
-              + " is not known what it has loaded");
+              + ": keepalived writes no keepalived.data to its temporary directory on USR1, so its"
+              + " loaded configuration is unknown");
     }
     List<Loaded> ours =
         loaded(output.stdout()).stream()
@@ -88,7 +88,7 @@ record RunningKeepalived(Host host) {
                         .map(peer -> "still has the peer " + peer),
                     Stream.of(it.state())
                         .filter(state -> able && !state.matches("BACKUP|MASTER"))
-                        .map(state -> "is in state " + state + ", and can't take the address over"))
+                        .map(state -> "is in state " + state + ", and can't take over the address"))
                 .flatMap(lacks -> lacks))
         .findFirst()
         .or(() ->
@@ -132,7 +132,7 @@ record RunningKeepalived(Host host) {
   }
 
   private static Script script(String function) {
-    return Script.of("ask keepalived: " + function, "graft/controlplane/keepalived.sh")
+    return Script.of("query keepalived: " + function, "graft/controlplane/keepalived.sh")
         .then(function);
   }
 }

@@ -94,7 +94,7 @@ public final class SharedFiles implements Work {
     if (!missing.isEmpty()) {
       throw new StepException(
           Code.COPY_FAILED,
-          "%s: after copying, these are not the same as on %s: %s"
+          "%s: after copying, these differ from those on %s: %s"
               .formatted(newcomer.name(), donor.name(), String.join(", ", missing)),
           Next.on(newcomer.name(), "df -h /etc/kubernetes").thenApply());
     }
@@ -102,7 +102,7 @@ public final class SharedFiles implements Work {
     if (!timers.isEmpty()) {
       throw new StepException(
           Code.NODE_FILE,
-          "%s: %s is enabled on %s, and does not run here"
+          "%s: %s is enabled on %s, and is not running here"
               .formatted(newcomer.name(), timers.getFirst(), donor.name()),
           Next.on(newcomer.name(), "systemctl status " + timers.getFirst()).thenApply());
     }
@@ -135,7 +135,7 @@ public final class SharedFiles implements Work {
     if (!gone.isEmpty()) {
       throw new StepException(
           Code.COPY_FAILED,
-          donor.name() + ": no longer there: " + String.join(", ", gone),
+          donor.name() + ": no longer present: " + String.join(", ", gone),
           Next.plan().as("reads the donor again"));
     }
     if (wanted.containsKey(KubeadmFile.PATH)) {
@@ -154,7 +154,7 @@ public final class SharedFiles implements Work {
             .orElseThrow(() ->
                 new StepException(
                     Code.COPY_FAILED,
-                    donor.name() + ": " + KubeadmFile.PATH + " is no longer there",
+                    donor.name() + ": " + KubeadmFile.PATH + " no longer exists",
                     NEXT));
     return KubeadmFile.of(
             new String(text, StandardCharsets.UTF_8),
@@ -195,7 +195,7 @@ public final class SharedFiles implements Work {
     List<String> lacking =
         newcomer
             .must(
-                "# check folders\nfor d in "
+                "# check directories\nfor d in "
                     + Shell.words(List.copyOf(folders))
                     + "; do [ -d \"$d\" ] || echo \"$d\"; done",
                 LIMIT)
@@ -240,7 +240,7 @@ public final class SharedFiles implements Work {
   private static Found found(Map<String, Found> all, String path) {
     Found found = all.get(path);
     if (found == null) {
-      throw new IllegalStateException("nobody looked at " + path);
+      throw new IllegalStateException("not inspected: " + path);
     }
     return found;
   }

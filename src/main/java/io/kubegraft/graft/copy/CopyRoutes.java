@@ -91,7 +91,7 @@ public final class CopyRoutes {
           String address = files.to().addresses().getFirst();
           addresses.put(step.host(), address);
           if (!opened.contains(step.host()) && CopyWays.isClosed(files.donor(), address, state)) {
-            closed.put(way(files.donor(), step.host()), "no answer from " + address);
+            closed.put(way(files.donor(), step.host()), "no response from " + address);
           }
         }
         case Action.CopyPrograms programs -> addresses.putIfAbsent(step.host(), programs.address());

@@ -122,14 +122,14 @@ final class DirectCopy {
                     flow.sink(),
                     Copy.LIMIT));
         if (!flow.begins(sender, toConnect)) {
-          throw new NoWay("%s got no connection to %s:%d".formatted(from.name(), listens, port));
+          throw new NoWay("%s could not connect to %s:%d".formatted(from.name(), listens, port));
         }
         // A receiver that fails ends the connection, and with it the sender. The other way round it
         // would wait for the next one.
         await(sender, from, flow);
         await(receiver, to, flow);
         if (!flow.isWhole()) {
-          throw new NoWay("the connection broke off");
+          throw new NoWay("the connection was lost");
         }
       } finally {
         sender.cancel(true);
@@ -143,7 +143,7 @@ final class DirectCopy {
   private static void await(Future<Output> end, Host host, DirectFlow flow)
       throws InterruptedException, NoWay {
     if (!Standstill.haveEnded(List.of(end), flow, Standstill.LIMIT)) {
-      throw new NoWay("nothing moved any more");
+      throw new NoWay("the transfer stalled");
     }
     try {
       Output output = end.get();

@@ -46,7 +46,7 @@ record OneTimeKeys(String certificate, String key) {
       return new OneTimeKeys(
           pem(certificate), pem(new JcaPKCS8Generator(pair.getPrivate(), null).generate()));
     } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
-      throw new IllegalStateException("no key could be made for a copy", e);
+      throw new IllegalStateException("no key could be generated for a transfer", e);
     }
   }
 

@@ -189,7 +189,7 @@ public final class PresentFiles {
   private static String named(Kind kind) {
     return switch (kind) {
       case FILE -> "a file";
-      case FOLDER -> "a folder";
+      case FOLDER -> "a directory";
       case LINK -> "a link";
     };
   }
@@ -197,7 +197,7 @@ public final class PresentFiles {
   public String inWords(String path) {
     Present there = at(path);
     return there.size() < 0
-        ? "is not there"
+        ? "is missing"
         : "has %d bytes, mode %s, owner %s:%s"
             .formatted(there.size(), there.mode(), there.owner(), there.group());
   }

@@ -91,7 +91,10 @@ public final class BackupTaking implements Work {
         + action.keep().map(this::keep).orElse("")
         + (tooLarge.isEmpty()
             ? ""
-            : "." + Step.NOTE + "files of more than 4 MiB are not in it: " + Many.names(tooLarge));
+            : "."
+                + Step.NOTE
+                + "files larger than 4 MiB are not included: "
+                + Many.names(tooLarge));
   }
 
   private String write(ExecutorService threads, Progress progress) throws IOException {
@@ -132,11 +135,11 @@ public final class BackupTaking implements Work {
           bytes,
           sink -> fetch("etcd.db", sink),
           done -> progress.at("writing the backup", done, bytes));
-      progress.at("trying the snapshot");
+      progress.at("test-restoring the snapshot");
       String[] tried = Calls.get(trial);
       writer.keys(Long.parseLong(tried[0]), sink -> fetch("etcd.keys", sink));
       writer.finish();
-      return "%s (%s, revision %d, %s keys, %d files); restored for a trial, it has the live data"
+      return "%s (%s, revision %d, %s keys, %d files); its test restore matches the live data"
           .formatted(file, Sizes.inWords(Files.size(file)), revision, tried[1], files);
     }
   }
@@ -150,7 +153,7 @@ public final class BackupTaking implements Work {
     if (!output.ok()) {
       throw new StepException(
           Code.BACKUP,
-          "%s: the step to %s failed, and no backup was made:\n%s"
+          "%s: the step to %s failed, and no backup was written:\n%s"
               .formatted(host.name(), output.script(), output.tail()),
           Next.on(host.name(), "df -h /var/backups")
               .then(
@@ -195,7 +198,9 @@ public final class BackupTaking implements Work {
     } catch (IOException e) {
       throw new StepException(
           Code.BACKUP,
-          file + " is made and tried, but an older one can't be deleted: " + e.getMessage(),
+          file
+              + " was written and test-restored, but an older one can't be deleted: "
+              + e.getMessage(),
           Next.here("ls -la " + Shell.word(action.folder())),
           e);
     }

@@ -75,7 +75,7 @@ final class CatchUp {
     }
 
     String inWords() {
-      return (started ? "etcd runs" : "etcd does not answer clients yet")
+      return (started ? "etcd is running" : "etcd does not respond to clients yet")
           + "; copied "
           + Sizes.inWords(size)
           + " of "

@@ -38,7 +38,7 @@ public final class DataCopy implements Work {
     if (etcd.standing().leads()) {
       throw new StepException(
           Code.RECOVERY,
-          name + ": etcd sees a leader again, so it has its quorum. Nothing was changed",
+          name + ": etcd has a leader again, so it has quorum. Nothing was changed",
           Next.kubegraft("status"));
     }
     progress.at("stopping etcd and copying its data");

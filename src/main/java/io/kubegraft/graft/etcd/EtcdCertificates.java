@@ -113,7 +113,7 @@ public final class EtcdCertificates implements Work {
             .then(linkTests());
     List<String> missing = new ArrayList<>(newcomer.must(script, LIMIT).lines().toList());
     if (missing.isEmpty() && !ca(signer).equals(ca(newcomer))) {
-      missing.add("ca.pem: not the same as on " + signer.name());
+      missing.add("ca.pem: differs from the one on " + signer.name());
     }
     if (missing.isEmpty()
         && !signer.run(script("check for old files").then("[ ! -e \"$aside\" ]"), LIMIT).ok()) {
@@ -150,7 +150,7 @@ public final class EtcdCertificates implements Work {
               .formatted(signer.name(), newcomer.name(), output.tail()),
           Next.words("fix what it reports on " + signer.name()).thenApply());
     }
-    return output.stdout().lines().map(line -> line.substring("made ".length())).toList();
+    return output.stdout().lines().map(line -> line.substring("issued ".length())).toList();
   }
 
   private void bring() {

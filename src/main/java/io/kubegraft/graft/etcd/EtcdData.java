@@ -30,7 +30,7 @@ final class EtcdData {
     if (!folder.matches("/[^/]+/.*[^/]")) {
       throw new StepException(
           Code.ETCD_LEFTOVER,
-          host.name() + ": ETCD_DATA_DIR is " + folder + ", which is not a data folder",
+          host.name() + ": ETCD_DATA_DIR is " + folder + ", which is not a data directory",
           Next.on(host.name(), "grep ETCD_DATA_DIR " + EtcdEnv.PATH));
     }
     this.host = host;
@@ -122,7 +122,7 @@ final class EtcdData {
   }
 
   private Script script(String verb, String mark) {
-    return Script.of(verb + " the etcd data folder", "graft/etcd/data.sh")
+    return Script.of(verb + " the etcd data directory", "graft/etcd/data.sh")
         .with("d", folder)
         .with("mark", mark);
   }

@@ -105,7 +105,7 @@ public final class EtcdFiles implements Work {
 
   @Override
   public String act(Progress progress) {
-    progress.at("creating users and folders");
+    progress.at("creating users and directories");
     List<ModelFile> all =
         Stream.of(programs.stream(), texts.keySet().stream(), folders.stream())
             .flatMap(files -> files)
@@ -138,7 +138,7 @@ public final class EtcdFiles implements Work {
         "systemctl daemon-reload\n"
             + TrustedCas.update(texts.keySet().stream().map(ModelFile::path).toList()),
         LIMIT);
-    return "configuration files: " + texts.size() + ", programs: " + programs.size();
+    return "configuration files: " + texts.size() + ", binaries: " + programs.size();
   }
 
   /// One stream. tar takes an old file away before it writes the new one, so a program that runs is
@@ -149,12 +149,12 @@ public final class EtcdFiles implements Work {
     programs.forEach(file -> list.append(file.path().substring(1)).append('\n'));
     routes.copy(
         donor,
-        "# send programs\nexec tar -C / -h --no-recursion -cf - -T"
+        "# send binaries\nexec tar -C / -h --no-recursion -cf - -T"
             + " /dev/stdin <<'LIST'\n"
             + list
             + "LIST\n",
         newcomer,
-        "# receive programs\ntar -C / -xpf - && cat >/dev/null",
+        "# receive binaries\ntar -C / -xpf - && cat >/dev/null",
         done -> progress.at("programs", Math.min(done, bytes), bytes));
   }
 
@@ -164,7 +164,7 @@ public final class EtcdFiles implements Work {
       throw new StepException(
           Code.COPY_FAILED,
           newcomer.name()
-              + ": after copying, these are not the same as on "
+              + ": after copying, these differ from those on "
               + donor.name()
               + ": "
               + String.join(
@@ -216,8 +216,8 @@ public final class EtcdFiles implements Work {
               donor.name()
                   + ": "
                   + EtcdEnv.PATH
-                  + " has ETCD_FORCE_NEW_CLUSTER, left from a recovery: an etcd that"
-                  + " starts with it leaves the cluster",
+                  + " has ETCD_FORCE_NEW_CLUSTER, left over from a recovery: an etcd that starts with it"
+                  + " leaves the cluster",
               Next.on(donor.name(), "sed -i /^ETCD_FORCE_NEW_CLUSTER=/d " + EtcdEnv.PATH)
                   .thenApply());
         });

@@ -43,7 +43,7 @@ public final class EtcdPreflight implements Work {
     List<String> untold =
         new LearnerPreflight(newcomer, env, data.folder(), inbound, BUSY)
             .demand(etcd.state(), progress);
-    return untold.isEmpty() ? "disk and network are good" : String.join("; ", untold);
+    return untold.isEmpty() ? "disk and network passed" : String.join("; ", untold);
   }
 
   /// Nothing was changed.

@@ -119,15 +119,15 @@ public final class EtcdSnapshot implements Work {
     if (told.containsKey("room")) {
       String[] room = told.getOrDefault("room", "").split(" ");
       return noRoom(
-          "there is no room for it: "
+          "there is not enough space: "
               + kilobytes(room[0])
-              + " must be free, so that etcd can go on writing, and "
+              + " must be free so that etcd can keep writing, and "
               + kilobytes(room[1])
-              + " are; what lies in the folder takes "
+              + " are; the files in the directory take "
               + kilobytes(room[2]));
     }
     if (told.containsKey("full") || output.tail().contains("no space left")) {
-      return noRoom("the disk became full while it was written. What was written is deleted again");
+      return noRoom("the disk filled up while it was written. The partial file was deleted");
     }
     if (told.containsKey("wrong")) {
       return failure("the file is not valid: " + told.get("wrong"));

@@ -177,8 +177,8 @@ public final class LearnerJoin implements Work {
   /// @param unanswered whether an add was made to which no answer came
   static String whatIsKnown(boolean unanswered) {
     return unanswered
-        ? "etcd did not answer, so it may still add the member, without a vote. The next run finds"
-            + " it and continues."
+        ? "etcd did not respond, so it may still add the member as a learner. The next run"
+            + " finds it and resumes."
         : "Nothing was added; etcd is unchanged.";
   }
 
@@ -205,7 +205,7 @@ public final class LearnerJoin implements Work {
       }
       throw new StepException(
           Code.ETCD_LEARNER,
-          e.getMessage() + "\n" + left(id) + "; it has no vote, and quorum is unchanged.",
+          e.getMessage() + "\n" + left(id) + "; it is a learner, and quorum is unchanged.",
           Next.apply(),
           e);
     }
@@ -278,7 +278,7 @@ public final class LearnerJoin implements Work {
     } catch (RemoteException e) {
       return new StepException(
           Code.ETCD_LEARNER,
-          what + e.getMessage() + "\n" + left(id) + ", or its data are still on the host. " + vote,
+          what + e.getMessage() + "\n" + left(id) + ", or its data is still on the host. " + vote,
           Next.apply(),
           cause);
     }
@@ -295,13 +295,13 @@ public final class LearnerJoin implements Work {
   /// What it means for the quorum that this member has come and gone.
   static String voteOf(EtcdMember member) {
     return member.learner()
-        ? "It never had a vote, and quorum is unchanged."
-        : "It was added with a vote, not by kubegraft, and never started: etcd counts such a member"
-            + " as down until it is removed.";
+        ? "It was never a voter, and quorum is unchanged."
+        : "It was added as a voter, not by kubegraft, and never started: etcd counts such a"
+            + " member as down until it is removed.";
   }
 
   private String left(String id) {
-    return "Member " + id + " (" + action.peerUrl() + ") is still on etcd's list";
+    return "Member " + id + " (" + action.peerUrl() + ") is still in etcd's member list";
   }
 
   private Optional<EtcdMember> ours(EtcdState state) {
@@ -336,7 +336,7 @@ public final class LearnerJoin implements Work {
     EtcdState state = etcd.state();
     Optional<EtcdMember> ours = ours(state);
     if (ours.isEmpty()) {
-      return action.name() + " is not on etcd's list";
+      return action.name() + " is not in etcd's member list";
     }
     if (!ours.get().health().isHealthy()) {
       return action.name() + " is " + ours.get().health().inWords();

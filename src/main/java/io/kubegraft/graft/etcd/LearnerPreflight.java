@@ -99,7 +99,7 @@ final class LearnerPreflight {
             .orElse(DEFAULT_QUOTA);
     if (quota > 0 && size > quota / 10 * 9) {
       troubles.add(
-          "etcd's database has "
+          "etcd's database is "
               + Sizes.inWords(size)
               + ", more than 90 % of its quota of "
               + Sizes.inWords(quota)
@@ -131,7 +131,7 @@ final class LearnerPreflight {
     Deadline end = Deadline.in(patience);
     Disk disk = measured();
     while (disk.millis() > SLOWEST_MILLIS && !end.passed()) {
-      progress.at("the disk is busy (%d ms a write); testing it again".formatted(disk.millis()));
+      progress.at("the disk is busy (%d ms per write); testing it again".formatted(disk.millis()));
       Waiting.pause(PAUSE, host.name() + ": interrupted while its disk was tested", Next.apply());
       disk = measured();
     }

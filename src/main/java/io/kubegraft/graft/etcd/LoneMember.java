@@ -40,12 +40,13 @@ public final class LoneMember implements Work {
       if (now.leads()) {
         throw new StepException(
             Code.RECOVERY,
-            etcd.host().name() + ": etcd sees a leader again, so it has its quorum",
+            etcd.host().name() + ": etcd has a leader again, so it has quorum",
             Next.kubegraft("status"));
       }
-      progress.at("dropping the lost members from its list");
+      progress.at("removing the lost members from its member list");
       etcd.must(
-          Script.of("make the etcd member a cluster of one", "graft/etcd/force-new-cluster.sh")
+          Script.of(
+                  "make the etcd member a single-member cluster", "graft/etcd/force-new-cluster.sh")
               .with("d", action.folder())
               .with("seconds", REPLAY)
               .with("mark", DataCopy.mark(action.folder())),
@@ -82,14 +83,14 @@ public final class LoneMember implements Work {
       throw new StepException(
           Code.RECOVERY,
           etcd.host().name()
-              + ": expected one member that leads, with revision "
+              + ": expected one member that is the leader, with revision "
               + revision
               + " or later; found "
               + standing.members()
               + (standing.leads() ? "" : " without a leader")
               + ", revision "
               + standing.revision()
-              + ". The data as they were are beside the data folder",
+              + ". The original data is next to the data directory",
           Next.etcdctl(etcd.host().name(), "member list"));
     }
     return standing;

@@ -48,9 +48,8 @@ public final class MemberCleaning implements Work {
       throw new StepException(
           Code.ETCD_REMOVAL,
           host.name()
-              + ": nothing was deleted: a member of the second etcd, for events, runs there with"
-              + " the same keys",
-          Next.apply().as("shows how that member is removed"));
+              + ": nothing was deleted: a member of the events etcd cluster runs there with the same keys",
+          Next.apply().as("shows how to remove that member"));
     }
     EtcdData data = EtcdData.of(host, EtcdPeerList.read(host));
     objection(data)
@@ -76,7 +75,7 @@ public final class MemberCleaning implements Work {
         "rm -f /etc/systemd/system/%s %s; systemctl daemon-reload"
             .formatted(EtcdUnit.NAME, EtcdEnv.PATH),
         LIMIT);
-    return "etcd stopped; its data and keys are deleted, snapshots and programs stay";
+    return "etcd stopped; its data and keys are deleted, snapshots and binaries are kept";
   }
 
   /// kubeadm's own. Its node leaves, too: a kubelet that went on would start it again, and then
@@ -88,7 +87,7 @@ public final class MemberCleaning implements Work {
     data.clearRemoved();
     // Last: without it nobody would know where the data are.
     host.must("rm -f " + EtcdEnv.POD, LIMIT);
-    return "etcd and the kubelet stopped; its data is deleted, snapshots stay";
+    return "etcd and the kubelet stopped; its data is deleted, snapshots are kept";
   }
 
   private Optional<String> objection(EtcdData data) {
@@ -113,7 +112,7 @@ public final class MemberCleaning implements Work {
     if (!check()) {
       throw new StepException(
           Code.ETCD_REMOVAL,
-          host.name() + ": etcd was stopped, and runs again: another program starts it",
+          host.name() + ": etcd was stopped, but is running again: something else starts it",
           Next.on(host.name(), "systemctl status " + EtcdUnit.NAME));
     }
   }

@@ -17,7 +17,7 @@ final class MemberLists {
     try {
       return etcd.listsOf(asked).entrySet().stream()
           .filter(list -> !roles(list.getValue()).equals(roles(state.members())))
-          .map(list -> list.getKey() + " has a different list of members")
+          .map(list -> list.getKey() + " has a different member list")
           .findFirst();
     } catch (EtcdCallException e) {
       return Optional.of(e.getMessage());

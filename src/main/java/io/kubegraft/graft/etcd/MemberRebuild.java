@@ -78,7 +78,7 @@ public record MemberRebuild(Host host, EtcdApi etcd) {
                 Code.ETCD_REBUILD,
                 host.name()
                     + ": etcd's manifest does not have --initial-cluster=… on one line of its own",
-                Next.words("write it so, as kubeadm does").thenApply()));
+                Next.words("format it that way, as kubeadm does").thenApply()));
   }
 
   public String learn(StoreAction.PodLearner action, Progress progress) {
@@ -138,7 +138,7 @@ public record MemberRebuild(Host host, EtcdApi etcd) {
                   && (!comparable
                       || (!hashes.differ() && hashes.byMember().size() == now.members().size()))
               ? Optional.empty()
-              : Optional.of("not all members show the same data");
+              : Optional.of("not all members have the same data");
         });
     host.must("rm -f " + MARK, OwnEtcd.LIMIT);
     return comparable

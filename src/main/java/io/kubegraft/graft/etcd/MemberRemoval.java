@@ -65,7 +65,7 @@ public final class MemberRemoval implements Work {
         });
     progress.at("waiting until all members agree");
     await(progress);
-    return action.called() + " is no member any more: " + EtcdShape.of(etcd.state()).inWords();
+    return action.called() + " is no longer a member: " + EtcdShape.of(etcd.state()).inWords();
   }
 
   /// @return why it is still a member, empty if it is none
@@ -79,7 +79,7 @@ public final class MemberRemoval implements Work {
       return Optional.empty();
     }
     if (action.dead() && listed.get().health().isHealthy()) {
-      throw failure("it answers again, so its host is not dead");
+      throw failure("it responds again, so its host is not dead");
     }
     Optional<String> refusal =
         QuorumRule.mayRemove(state, action.id(), action.name(), action.peerUrl());

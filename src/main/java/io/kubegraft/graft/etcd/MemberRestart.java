@@ -63,7 +63,7 @@ record MemberRestart(EtcdApi etcd, String id, String name, Consumer<Progress> se
             etcd.moveLeader(state, next.id());
             return "leadership moves to " + next.name();
           } catch (EtcdCallException e) {
-            return "it still leads: " + e.getMessage();
+            return "it is still the leader: " + e.getMessage();
           }
         });
   }
@@ -82,7 +82,7 @@ record MemberRestart(EtcdApi etcd, String id, String name, Consumer<Progress> se
     if (!state.health().isHealthy()) {
       return Optional.of("etcd is " + state.health().inWords());
     }
-    String runs = own(state).map(EtcdMember::version).orElse("nothing: it is no member");
+    String runs = own(state).map(EtcdMember::version).orElse("nothing: it is not a member");
     return runs.equals(version) ? Optional.empty() : Optional.of(name + " runs " + runs);
   }
 

@@ -35,7 +35,7 @@ public record MemberRestore(Host host) {
   public String send(BackupAction.Send action, BackupKey key, Progress progress) {
     progress.at("sending the snapshot");
     must(
-        Script.of("look for room", "observe/host/room.sh")
+        Script.of("check the free space", "observe/host/room.sh")
             .with("f", BackupAction.SNAPSHOT)
             .with("kb", action.bytes() / 1024)
             .then(
@@ -61,7 +61,7 @@ public record MemberRestore(Host host) {
     if (!sent.id().equals(action.backup())) {
       throw new StepException(
           Code.RESTORE,
-          action.file() + " is another backup than when the plan was made",
+          action.file() + " is not the backup that the plan was made for",
           Next.applyWith("--plan"));
     }
     return "sent " + Sizes.inWords(action.bytes());
@@ -71,7 +71,7 @@ public record MemberRestore(Host host) {
     progress.at("restoring the snapshot");
     MemberData.RestoreMark mark = action.mark();
     must(
-        script("restore the snapshot beside etcd's data")
+        script("restore the snapshot next to etcd's data")
             .with("snapshot", BackupAction.SNAPSHOT)
             .with("backup", mark.backup())
             .with("token", mark.token())
@@ -81,7 +81,7 @@ public record MemberRestore(Host host) {
             .with("bump", action.bump())
             .arguments(action.kept())
             .then("stage \"$@\""));
-    return "the new data are ready";
+    return "the restored data is ready";
   }
 
   public String swap(BackupAction.Swap action) {
@@ -102,7 +102,7 @@ public record MemberRestore(Host host) {
     new Waiting(Duration.ofMinutes(10), Duration.ofMillis(300), progress)
         .until(
             () ->
-                must(script("ask the members")
+                must(script("query the members")
                         .then("missing %d %d".formatted(action.members(), action.revision())))
                     .lines()
                     .findFirst(),
@@ -117,7 +117,7 @@ public record MemberRestore(Host host) {
     if (!unit.isSettled()) {
       unit.settle();
     }
-    must(script("end the restore").then("finish"));
+    must(script("finish the restore").then("finish"));
     return "deleted";
   }
 }

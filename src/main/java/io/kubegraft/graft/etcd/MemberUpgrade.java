@@ -89,7 +89,7 @@ public final class MemberUpgrade implements Work {
 
   private Optional<String> servesV2(EtcdMember member) {
     try {
-      return etcd.v2Keys(member).map(_ -> member.name() + " serves version 2 of etcd's API");
+      return etcd.v2Keys(member).map(_ -> member.name() + " serves etcd's v2 API");
     } catch (EtcdCallException e) {
       return Optional.of(e.getMessage());
     }
@@ -100,7 +100,7 @@ public final class MemberUpgrade implements Work {
   }
 
   private void clearV2(String running, Progress progress) {
-    progress.at("looking for data of version 2 of etcd's API");
+    progress.at("looking for etcd v2 data");
     V2Store found = V2Store.of(host);
     if (found instanceof V2Store.Clean) {
       return;
@@ -127,8 +127,7 @@ public final class MemberUpgrade implements Work {
   private Optional<String> v2Left() {
     return switch (V2Store.of(host)) {
       case V2Store.Clean() -> Optional.empty();
-      case V2Store.InLog() ->
-          Optional.of(action.name() + " still has requests of version 2 of the API in its log");
+      case V2Store.InLog() -> Optional.of(action.name() + " still has v2 API requests in its log");
       case V2Store.Unknown(String why) ->
           Optional.of(host.name() + ": `etcdutl check v2store` failed: " + why);
       case V2Store.HasKeys() ->
@@ -160,7 +159,7 @@ public final class MemberUpgrade implements Work {
     String log = Rollback.log(program::log);
     return new StepException(
         Code.UPGRADE_ETCD,
-        "%s on %s did not come up as %s: %s\n%s%s"
+        "%s on %s did not start as %s: %s\n%s%s"
             .formatted(action.name(), host.name(), action.to(), why, back(before, progress), log),
         program.look().thenApply().then(keep()));
   }
@@ -171,9 +170,9 @@ public final class MemberUpgrade implements Work {
         VersionRule.mayGoBack(
             state, action.id(), agreed(state), Version.parse(before).orElseThrow(), to);
     if (stays.isPresent()) {
-      return "It keeps the new program: " + stays.get() + ".";
+      return "It keeps the new binary: " + stays.get() + ".";
     }
-    progress.at("the new etcd did not come up; the old one comes back");
+    progress.at("the new etcd did not start; rolling back");
     return Rollback.to(
         "etcd " + before,
         () -> {

@@ -71,7 +71,7 @@ final class OwnEtcd {
 
   Standing standing() {
     String told =
-        host.run(Script.of("ask the etcd member", "graft/etcd/standing.sh"), LIMIT).stdout();
+        host.run(Script.of("query the etcd member", "graft/etcd/standing.sh"), LIMIT).stdout();
     String[] lines = told.split("\n");
     JsonNode status = json(lines[0]).path(0).path("Status");
     JsonNode members = lines.length > 1 ? json(lines[1]).path("members") : JSON.missingNode();

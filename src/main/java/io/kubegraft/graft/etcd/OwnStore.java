@@ -29,7 +29,7 @@ public record OwnStore(Host host) {
 
   /// @param stopped then it is starting when this returns
   public String defragment(boolean stopped) {
-    long before = Long.parseLong(must("look for room", "before"));
+    long before = Long.parseLong(must("check the free space", "before"));
     if (stopped) {
       new DetachedScript(host, "etcd", script("defragment etcd", "stopped")).run(LIMIT);
     } else {
@@ -41,18 +41,20 @@ public record OwnStore(Host host) {
   }
 
   public String disarm(StoreAction.Disarm action) {
-    long largest = Long.parseLong(must("ask the members", "largest"));
+    long largest = Long.parseLong(must("query the members", "largest"));
     if (largest > action.mostBytes()) {
       throw new StepException(
           Code.DEFRAG,
-          "etcd's objects themselves fill its quota: a member still has %s, and the alarm is cleared only below %s"
+          "live objects fill etcd's quota: a member is still at %s, and the alarm is cleared only below %s"
               .formatted(Sizes.inWords(largest), Sizes.inWords(action.mostBytes())),
           Next.kubegraft("status")
-              .as("names the largest kinds of objects")
-              .then(Next.words("delete some with kubectl, or raise the quota: see docs/etcd.md"))
+              .as("lists the largest kinds of objects")
+              .then(
+                  Next.words(
+                      "delete some with kubectl, or raise the quota: see docs/guides/etcd.md"))
               .thenApply());
     }
     must("clear the alarm", "disarm");
-    return "etcd takes writes again";
+    return "etcd accepts writes again";
   }
 }

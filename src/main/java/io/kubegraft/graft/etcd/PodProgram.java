@@ -80,7 +80,7 @@ final class PodProgram implements MemberProgram {
   public Optional<String> hopeless() {
     started.addAll(pod.logFiles());
     started.removeAll(earlier);
-    return started.size() < STARTS ? Optional.empty() : Optional.of("it ends after each start");
+    return started.size() < STARTS ? Optional.empty() : Optional.of("it exits after each start");
   }
 
   @Override
@@ -98,7 +98,7 @@ final class PodProgram implements MemberProgram {
   /// kubeadm has never turned that API on, so what its log has is somebody's own doing.
   @Override
   public void shortenLog() {
-    throw failure("etcd's log has requests of version 2 of its API, and 3.6 would not start");
+    throw failure("etcd's log has v2 API requests, so 3.6 would not start");
   }
 
   @Override

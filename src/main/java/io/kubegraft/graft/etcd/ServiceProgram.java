@@ -46,7 +46,7 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
   @Override
   public Optional<String> change() {
     settle();
-    host.must(script("replace etcd's programs", "new_programs"), LIMIT);
+    host.must(script("replace etcd's binaries", "new_programs"), LIMIT);
     Output restarted = host.run(RESTART, LIMIT);
     return restarted.ok() ? Optional.empty() : Optional.of("etcd.service did not start");
   }
@@ -59,7 +59,7 @@ record ServiceProgram(Host host, String archive) implements MemberProgram {
 
   @Override
   public void takeBack() {
-    host.must(script("put etcd's old programs back", "old_programs").then(RESTART), LIMIT);
+    host.must(script("roll back etcd's binaries", "old_programs").then(RESTART), LIMIT);
   }
 
   /// A snapshot after every entry ends the part of the log that is read at a start.

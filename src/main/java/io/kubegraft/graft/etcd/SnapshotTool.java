@@ -39,8 +39,8 @@ public record SnapshotTool(String host, String architecture, Optional<Version> e
         .map(version ->
             new Refusal(
                 Code.ETCD_SNAPSHOT,
-                ("%s: etcdutl is missing, and etcdctl %s can neither check the snapshot that is taken"
-                        + " there first, nor restore it")
+                ("%s: etcdutl is missing, and etcdctl %s can neither check nor restore the snapshot"
+                        + " that is taken there first")
                     .formatted(host, version.numbers()),
                 install()));
   }
@@ -59,7 +59,9 @@ public record SnapshotTool(String host, String architecture, Optional<Version> e
                       .formatted(Shell.word(archive), Shell.word(name + "/etcdutl")))
               .as("or copy that file there from another machine");
         })
-        .orElse(Next.words("put the etcdutl of etcd's release into /usr/local/bin on " + host))
+        .orElse(
+            Next.words(
+                "install etcdutl from the matching etcd release in /usr/local/bin on " + host))
         .thenApply();
   }
 }

@@ -76,8 +76,10 @@ public final class StackedMember implements Work {
     return listed(state)
         .map(member ->
             isIdle(member)
-                ? "its etcd member has no vote until it has all data (" + Sizes.inWords(size) + ")"
-                : "its etcd member votes");
+                ? "its etcd member is a learner until it has caught up ("
+                    + Sizes.inWords(size)
+                    + ")"
+                : "its etcd member is a voter");
   }
 
   /// What becomes of it when the join has failed. Whoever votes is left alone.
@@ -92,10 +94,10 @@ public final class StackedMember implements Work {
       } else if (isIdle(found.get())) {
         what = takeBack(found.get()) + ". " + LearnerJoin.voteOf(found.get());
       } else {
-        what = "Its etcd member votes already: it was not changed, and the next run continues.";
+        what = "Its etcd member is already a voter: it was not changed, and the next run resumes.";
       }
     } catch (StepException | RemoteException e) {
-      what = "Its etcd member is still listed, without a vote: " + e.getMessage();
+      what = "Its etcd member is still listed as a learner: " + e.getMessage();
     }
     return new StepException(
         failure.code(), failure.getMessage() + "\n" + what, failure.next(), failure);
@@ -111,7 +113,7 @@ public final class StackedMember implements Work {
     EtcdMember member =
         listed(state).orElseThrow(() -> failure("etcd is " + state.health().inWords()));
     if (!isIdle(member)) {
-      throw failure(member.name() + " has a vote: kubegraft does not take it back");
+      throw failure(member.name() + " is a voter: kubegraft does not roll it back");
     }
     progress.at("removing it");
     return takeBack(member);

@@ -36,7 +36,7 @@ public final class StandingAside implements Work {
     if (etcd.standing().leads()) {
       throw new StepException(
           Code.RECOVERY,
-          etcd.host().name() + ": etcd sees a leader again, so it has its quorum",
+          etcd.host().name() + ": etcd has a leader again, so it has quorum",
           Next.kubegraft("status"));
     }
     return etcd.must(
@@ -51,7 +51,9 @@ public final class StandingAside implements Work {
     if (!check()) {
       throw new StepException(
           Code.RECOVERY,
-          etcd.host().name() + ": etcd still runs, or its data are still in " + action.folder(),
+          etcd.host().name()
+              + ": etcd is still running, or its data is still in "
+              + action.folder(),
           Next.on(etcd.host().name(), "systemctl status etcd; ls -l " + action.folder())
               .thenApply());
     }

@@ -38,14 +38,14 @@ public final class V2Shutdown implements Work {
   }
 
   private EtcdMember member() {
-    return restart.own(etcd.state()).orElseThrow(() -> failure("is no member any more"));
+    return restart.own(etcd.state()).orElseThrow(() -> failure("is no longer a member"));
   }
 
   private Optional<Integer> keys() {
     try {
       return etcd.v2Keys(member());
     } catch (EtcdCallException e) {
-      throw failure("does not tell whether it serves version 2 of the API: " + e.getMessage());
+      throw failure("does not report whether it serves the v2 API: " + e.getMessage());
     }
   }
 
@@ -55,7 +55,7 @@ public final class V2Shutdown implements Work {
       throw V2Store.hasKeys(
           restart.name(),
           Next.on(host.name(), ETCDCTL + " ls -r")
-              .as("lists them; with rm -r KEY in the place of ls -r it deletes one")
+              .as("lists them; replace ls -r with rm -r KEY to delete one")
               .thenApply());
     }
     String version = member().version();
@@ -73,7 +73,7 @@ public final class V2Shutdown implements Work {
   @Override
   public void verify(Progress progress) {
     if (keys().isPresent()) {
-      throw failure("still serves version 2 of the API: something else than /etc/etcd.env says so");
+      throw failure("still serves the v2 API: it is enabled somewhere other than /etc/etcd.env");
     }
   }
 

@@ -28,16 +28,15 @@ sealed interface V2Store {
     return new StepException(
         Code.UPGRADE_ETCD,
         member
-            + " has keys of version 2 of etcd's API, which etcd 3.6 does not have. Kubernetes stores"
-            + " none there: they are another program's",
+            + " has etcd v2 keys, which etcd 3.6 does not support. Kubernetes stores none there:"
+            + " they belong to another application",
         next.then(CompanionAction.keep(Companion.ETCD)));
   }
 
   static V2Store of(Host host) {
     Output said =
         host.run(
-            Script.of("look for data of version 2 of etcd's API", "graft/etcd/v2-store.sh"),
-            Duration.ofMinutes(5));
+            Script.of("look for etcd v2 data", "graft/etcd/v2-store.sh"), Duration.ofMinutes(5));
     String last = said.stdout().strip().lines().reduce((_, line) -> line).orElse("");
     if (said.ok() && last.startsWith("No custom content")) {
       return new Clean();

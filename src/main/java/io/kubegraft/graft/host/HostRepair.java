@@ -80,7 +80,7 @@ public final class HostRepair {
       if (e.problem().code() != Code.PACKAGE_BUSY) {
         throw e;
       }
-      why = "its package manager stayed in use";
+      why = "its package manager stayed locked";
     }
     String reason = " (" + (why.isEmpty() ? "in no repository" : why) + ")";
     return lacking(tried.packages(), new HostProbe().look(host, ask(List.of(tried))))
@@ -294,7 +294,7 @@ public final class HostRepair {
     return Optional.of(
         mend.inWords()
             + ": "
-            + seen.orElse("done only in part")
+            + seen.orElse("only partly done")
             + (why == null || why.isEmpty() ? "" : " (" + why + ")"));
   }
 

@@ -95,7 +95,7 @@ public final class Preparation implements Work {
       throw new StepException(
           unfit.getFirst().code().orElse(Code.HOST_UNKNOWN),
           host.name()
-              + " is not fit to join:\n"
+              + " failed the preflight checks:\n"
               + unfit.stream().map(FitnessRow::inWords).collect(Collectors.joining("\n")),
           Next.all(unfit.stream().map(FitnessRow::next)).thenApply());
     }

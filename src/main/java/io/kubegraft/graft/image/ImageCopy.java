@@ -190,7 +190,7 @@ public final class ImageCopy implements Work {
     words.add(copied + (copied == 1 ? " image, " : " images, ") + Sizes.inWords(bytes));
     int already = action.images().size() - missing.size();
     if (already > 0) {
-      words.add(already + (already == 1 ? " was" : " were") + " there already");
+      words.add(already + (already == 1 ? " was" : " were") + " already present");
     }
     troubles.forEach((image, why) ->
         words.add(
@@ -204,7 +204,7 @@ public final class ImageCopy implements Work {
         + (staging && !lacking.isEmpty()
             ? "."
                 + Step.NOTE
-                + "not staged, and left to the real run: "
+                + "not staged, and left for the full run: "
                 + String.join(", ", lacking.keySet())
             : "");
   }

@@ -25,7 +25,7 @@ final class ImagePull {
   Optional<String> trouble(String image, Duration limit) {
     String registry = image.substring(0, Math.max(0, image.indexOf('/')));
     if (silent.contains(registry)) {
-      return Optional.of(registry + " did not answer");
+      return Optional.of(registry + " did not respond");
     }
     try {
       host.must(script(image), limit);
@@ -35,7 +35,7 @@ final class ImagePull {
         case COMMAND -> Optional.of(Reason.of(e));
         case DEADLINE -> {
           silent.add(registry);
-          yield Optional.of("no answer from " + registry + " within " + limit.toSeconds() + " s");
+          yield Optional.of("no response from " + registry + " within " + limit.toSeconds() + " s");
         }
         case SILENT,
             UNREACHABLE,

@@ -37,9 +37,7 @@ public final class NodeRelease {
 
   public static NodeRelease on(Host host) {
     NodeRelease node = new NodeRelease(host);
-    host.must(
-            Script.of("look for the programs of a release", "graft/image/node-programs.sh"),
-            TO_LOOK)
+    host.must(Script.of("find the binaries of a release", "graft/image/node-programs.sh"), TO_LOOK)
         .lines()
         .map(line -> line.split(" ", 3))
         .forEach(words -> {

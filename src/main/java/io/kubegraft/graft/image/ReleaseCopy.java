@@ -41,12 +41,12 @@ public final class ReleaseCopy implements Work {
     routes.copy(
         goods(),
         donor,
-        "# send the programs of the release\ntar -C "
+        "# send the binaries of the release\ntar -C "
             + folder
             + " -cf - "
             + Shell.words(missing.stream().map(ReleasedFile::name).toList()),
         host,
-        StagedPrograms.receiving("receive the programs of the release", action.version())
+        StagedPrograms.receiving("receive the binaries of the release", action.version())
             .then(SteadyWrites.during("tar -C \"$folder\" -xpf - && cat >/dev/null"))
             .text(),
         passed -> progress.at("programs", Math.min(passed, total), total));

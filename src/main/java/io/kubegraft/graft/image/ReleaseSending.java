@@ -102,7 +102,7 @@ public final class ReleaseSending implements Work {
   }
 
   private String storing(String name) {
-    return StagedPrograms.receiving("receive a program of the release", action.version())
+    return StagedPrograms.receiving("receive a binary of the release", action.version())
         .with("name", name)
         .then("cd \"$folder\" || exit")
         // Another run that still sends this program fails, and renames nothing that is half there.
@@ -120,7 +120,7 @@ public final class ReleaseSending implements Work {
       if (!Sha256.of(path).toString().equals(file.sha256())) {
         throw new StepException(
             Code.COPY_FAILED,
-            path + " has another checksum than when it was fetched",
+            path + " has a different checksum than when it was fetched",
             Next.words("delete it, and run kubegraft fetch again").thenApply());
       }
       try (InputStream in =

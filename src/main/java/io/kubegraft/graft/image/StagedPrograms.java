@@ -33,7 +33,7 @@ record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
     }
     List<String> names =
         host.must(
-                Script.of("look for the programs of the release", "graft/image/release-missing.sh")
+                Script.of("find the binaries of the release", "graft/image/release-missing.sh")
                     .with("folder", UpgradeAction.folder(version))
                     .arguments(
                         files.stream()
@@ -55,7 +55,7 @@ record StagedPrograms(Host host, String version, List<ReleasedFile> files) {
               + String.join(", ", names)
               + " in "
               + UpgradeAction.folder(version)
-              + " did not arrive as released",
+              + " does not match the release after the transfer",
           Next.on(host.name(), "df -h " + UpgradeAction.folder(version)).thenApply());
     }
   }

@@ -29,7 +29,7 @@ public final class KubeadmOutput {
         .filter(line -> !line.startsWith(HINT) && !line.isBlank())
         .forEach(line -> text.append(line).append('\n'));
     if (reason > 0) {
-      text.append("--- kubeadm before that:\n");
+      text.append("--- earlier kubeadm output:\n");
       said.subList(Math.max(0, reason - BEFORE), reason)
           .forEach(line -> text.append(line).append('\n'));
     }

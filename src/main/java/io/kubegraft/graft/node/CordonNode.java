@@ -44,20 +44,20 @@ public final class CordonNode implements Work {
     if (!check()) {
       throw new StepException(
           Code.DRAIN,
-          "node " + action.nodeName() + " is schedulable again: another program uncordoned it",
+          "node " + action.nodeName() + " is schedulable again: something else uncordoned it",
           Next.kubectl("get node " + action.nodeName()).thenApply());
     }
     List<String> volumes = newVolumes();
     if (!volumes.isEmpty()) {
       throw new StepException(
           Code.STILL_NEEDED,
-          "nothing was evicted from %s: since the plan was made, it got PersistentVolumes that no other node has:%s"
+          "nothing was evicted from %s: since the plan was made, it got PersistentVolumes that are on no other node:%s"
               .formatted(action.nodeName(), Many.lines(volumes)),
           Next.applyWith("--plan")
-              .as("says what can be done")
+              .as("shows the options")
               .then(
                   Next.kubectl("uncordon " + action.nodeName())
-                      .as("if the node shall stay after all")));
+                      .as("if you want to keep the node after all")));
     }
   }
 

@@ -82,7 +82,7 @@ public final class DeadNode implements Work {
     if (api.nodes().named(action.nodeName()).isPresent()) {
       throw new StepException(
           Code.REMOVAL,
-          "node " + action.nodeName() + " is there again: its host is not dead",
+          "node " + action.nodeName() + " has registered again: its host is not dead",
           Next.kubegraft("status"));
     }
   }

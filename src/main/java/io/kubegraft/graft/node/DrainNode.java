@@ -69,7 +69,7 @@ public final class DrainNode implements Work {
         gate,
         action,
         true,
-        Next.kubectl("uncordon " + action.nodeName()).as("if the node shall stay after all"));
+        Next.kubectl("uncordon " + action.nodeName()).as("if you want to keep the node after all"));
   }
 
   /// @param wayBack the last advice of a failure
@@ -105,7 +105,7 @@ public final class DrainNode implements Work {
           Code.DRAIN,
           "nothing was evicted from "
               + action.nodeName()
-              + ": since the plan was made there are pods that need to be asked for:\n  "
+              + ": since the plan was made, it got pods whose eviction needs an option:\n  "
               + objections.stream()
                   .map(Evictions.Objection::inWords)
                   .collect(Collectors.joining("\n  ")),
@@ -176,7 +176,7 @@ public final class DrainNode implements Work {
       held.put(
           pod.id(),
           WorkloadGate.Hold.of(
-              "no answer, perhaps of an admission webhook: " + ApiWords.of(e), Next.none()));
+              "no response, perhaps from an admission webhook: " + ApiWords.of(e), Next.none()));
       return false;
     }
   }
@@ -207,7 +207,7 @@ public final class DrainNode implements Work {
     if (!left.isEmpty()) {
       throw new StepException(
           Code.DRAIN,
-          "new pods came to %s while it was drained: %s"
+          "new pods were scheduled on %s while it was drained: %s"
               .formatted(
                   action.nodeName(),
                   Many.names(left.stream().map(PodInfo::fullName).sorted().toList())),

@@ -75,7 +75,7 @@ record DrainedWorkloads(KubeApi api, String node, Set<String> accepted, Duration
                     .as("shows which are not ready")
                     .then(
                         Next.kubectl("annotate node " + node + " " + ANNOTATION + "-")
-                            .as("if the run shall not wait for them"))
+                            .as("if the run should not wait for them"))
                     .thenApply());
     if (waited) {
       WorkloadGate.awaitPropagation();

@@ -148,7 +148,7 @@ public final class FinishHost implements Work {
   }
 
   private void awaitDns(String server, Progress progress) {
-    progress.at("waiting for the cluster's DNS, " + server);
+    progress.at("waiting for cluster DNS, " + server);
     String endpoint = endpoint(server);
     AtomicReference<Next> next =
         new AtomicReference<>(
@@ -180,14 +180,14 @@ public final class FinishHost implements Work {
     pods.ifPresent(trouble -> next.set(trouble.next().thenApply()));
     return Optional.of(
         newcomer.name()
-            + ": the cluster's DNS (the first server in "
+            + ": cluster DNS (the first server in "
             + (action.resolver() ? RESOLV_CONF : action.dnsClients().getFirst().file())
             + " of "
             + donor.name()
-            + ") does not answer: "
+            + ") does not respond: "
             + tried
                 .map(reach -> Reachability.closed(endpoint, newcomer.name(), reach))
-                .orElse("the host has no program to test it (bash, curl, nc)")
+                .orElse("the host has no tool to test it (bash, curl, nc)")
             + pods.map(trouble -> "; " + trouble.why()).orElse(""));
   }
 
@@ -198,7 +198,7 @@ public final class FinishHost implements Work {
           Code.NODE_FILE,
           newcomer.name() + ": /etc/resolv.conf does not have the content that was just written",
           Next.on(newcomer.name(), "ls -l /etc/resolv.conf")
-              .as("find the program that changes it")
+              .as("find the process that changes it")
               .thenApply());
     }
     if (!kubeconfigIsRight()) {

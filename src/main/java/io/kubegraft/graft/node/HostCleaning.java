@@ -80,7 +80,7 @@ public final class HostCleaning implements Work {
                     .arguments(action.podSubnets()),
                 LIMIT)
             .strip();
-    return "removed; the container runtime, its images and the programs stay"
+    return "removed; the container runtime, its images and the binaries are kept"
         + withoutPlugin.map(why -> "; removed without the plugin, because " + why).orElse("")
         + (left.isEmpty() ? "" : "; " + left.replace("\n", "; "));
   }

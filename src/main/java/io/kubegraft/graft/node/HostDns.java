@@ -63,7 +63,7 @@ final class HostDns {
         .orElseThrow(() ->
             new StepException(
                 Code.NODE_FILE,
-                donor.name() + ": " + client.file() + " is no longer there",
+                donor.name() + ": " + client.file() + " no longer exists",
                 Next.plan()));
   }
 

@@ -94,7 +94,7 @@ public final class KubeletUpgrade implements Work {
       return before + " → " + action.version();
     }
     String log = Rollback.log(() -> UnitLog.of(host, "kubelet", 10));
-    progress.at("the new kubelet did not come up; the old one comes back");
+    progress.at("the new kubelet did not start; rolling back");
     String back =
         Rollback.to(
             "kubelet " + before,
@@ -123,7 +123,7 @@ public final class KubeletUpgrade implements Work {
 
   private void change(String how) {
     host.must(
-        Script.of("change the kubelet's program", "graft/node/kubelet-programs.sh").then(how),
+        Script.of("replace the kubelet binary", "graft/node/kubelet-programs.sh").then(how),
         TO_CHANGE);
   }
 

@@ -77,7 +77,7 @@ public final class NodeDeletion implements Work {
     if (api.nodes().named(action.nodeName()).isPresent()) {
       throw new StepException(
           Code.REMOVAL,
-          "node " + action.nodeName() + " is still there: a finalizer may hold it",
+          "node " + action.nodeName() + " still exists: a finalizer may be holding it",
           Next.kubectl("get node " + action.nodeName() + " -o yaml").thenApply());
     }
   }

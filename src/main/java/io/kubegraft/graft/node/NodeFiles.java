@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /// size or its SHA-256 and sent again.
 public final class NodeFiles implements Work {
   /// How the names of what is copied here begin, for {@link CopyRoutes}.
-  static final String PROGRAMS = "programs of ";
+  static final String PROGRAMS = "binaries of ";
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -214,7 +214,7 @@ public final class NodeFiles implements Work {
       dropOutdated();
     }
     remember();
-    progress.at("creating users and folders");
+    progress.at("creating users and directories");
     frame();
     if (!need.programs().isEmpty()) {
       stream.send(need.programs(), progress);
@@ -346,7 +346,7 @@ public final class NodeFiles implements Work {
           .traces(text)
           .forEach(trace ->
               traces.add(
-                  path + ": " + (NodeFile.isSecret(file) ? "(only root may read it)" : trace)));
+                  path + ": " + (NodeFile.isSecret(file) ? "(readable only by root)" : trace)));
       texts.put(path, text);
     }
     if (none.carrier().isPresent() && !texts.containsKey(none.path())) {
@@ -394,7 +394,7 @@ public final class NodeFiles implements Work {
           groups.add(file.group());
         });
     Owners.make(donor, newcomer, owners, groups);
-    StringBuilder script = new StringBuilder("# create folders and links\nset -eu\n");
+    StringBuilder script = new StringBuilder("# create directories and links\nset -eu\n");
     for (ModelFile file : need.frame()) {
       switch (file.kind()) {
         case FOLDER ->

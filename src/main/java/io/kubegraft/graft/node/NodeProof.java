@@ -141,9 +141,7 @@ public final class NodeProof implements Work {
     record OfTaint(String taint) implements Lack {
       @Override
       public String inWords() {
-        return "taint "
-            + taint
-            + " keeps workloads away; neither the inventory nor the donor has it";
+        return "taint " + taint + " repels workloads; neither the inventory nor the donor has it";
       }
     }
 
@@ -161,8 +159,8 @@ public final class NodeProof implements Work {
       case Lack.OfNode _ -> node.thenApply();
       case Lack.OfTaint(String taint) ->
           Next.words(
-                  "see why the program that removes this taint has not done so (a cloud controller"
-                      + " manager, a storage driver); if it is to stay, add it to the host's node_taints")
+                  "find out why the controller that removes this taint (a cloud controller manager, a"
+                      + " storage driver) has not; to keep the taint, add it to the host's node_taints")
               .then(node)
               .thenApply();
       case Lack.NotReady(_, List<PodTrouble.Cause> causes) ->
@@ -214,7 +212,7 @@ public final class NodeProof implements Work {
     }
     Optional<String> unusable = node.taints().stream().filter(NodeProof::keepsPodsAway).findFirst();
     if (unusable.isPresent()) {
-      return unusable.map(taint -> new Lack.OfNode("taint " + taint + " is still there"));
+      return unusable.map(taint -> new Lack.OfNode("taint " + taint + " is still set"));
     }
     return notReady(node, taints)
         .findFirst()

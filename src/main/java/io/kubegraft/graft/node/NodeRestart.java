@@ -37,7 +37,7 @@ public record NodeRestart(Host host, Host controlPlane, BackupAction.RestartNode
       KubeApi api = cluster.api();
       // The pod stays: a webhook that only kube-proxy's rules lead to could not admit another.
       host.must(
-          Script.of("end kube-proxy", "observe/host/processes.sh")
+          Script.of("stop kube-proxy", "observe/host/processes.sh")
               .arguments(proxies(api).stream().map(proxy -> proxy.pod().id()).toList())
               .then(
                   """

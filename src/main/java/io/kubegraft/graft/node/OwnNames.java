@@ -58,7 +58,7 @@ public final class OwnNames implements Work {
             () -> silent(port),
             Code.PROXY,
             Next.on(host.name(), "crictl ps -a")
-                .as("its API server or its local proxy must run")
+                .as("its API server or its local proxy must be running")
                 .thenApply());
     Map<String, String> texts = missing();
     Brought brought = new Brought(host);
@@ -66,9 +66,9 @@ public final class OwnNames implements Work {
     texts.forEach(
         (path, text) -> host.write(path, text.getBytes(StandardCharsets.UTF_8), host.modeOf(path)));
     brought.reload();
-    host.must(Script.of("tell pods on the host's network", "graft/node/pod-hosts.sh"), LIMIT);
+    host.must(Script.of("update host network pods", "graft/node/pod-hosts.sh"), LIMIT);
     return String.join(", ", action.names())
-        + " leads to the host itself, by "
+        + " resolves to the host itself, through "
         + String.join(" and ", texts.keySet());
   }
 
@@ -78,7 +78,7 @@ public final class OwnNames implements Work {
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          "%s: no API server answers at %s:%d there: %s"
+          "%s: no API server responds at %s:%d there: %s"
               .formatted(host.name(), SELF, port, PlainWords.of(e)));
     }
   }

@@ -96,7 +96,7 @@ public final class PackageInstall implements Work {
               .then(
                   action.packages().containsKey("kubelet")
                       ? Next.on(newcomer.name(), "rm -r /var/lib/apt/lists/* /var/cache/dnf/*")
-                          .as("or this: the next apply copies them from the donor")
+                          .as("alternatively: the next apply copies them from the donor")
                       : Next.none())
               .then(
                   Next.kubegraft("plan --donor HOST")

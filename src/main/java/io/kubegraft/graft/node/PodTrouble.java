@@ -43,7 +43,7 @@ public final class PodTrouble {
       return "the pod of DaemonSet "
           + daemonSet
           + " is "
-          + pod.map(NodePods.Waiting::state).orElse("not there yet")
+          + pod.map(NodePods.Waiting::state).orElse("not created yet")
           + said.filter(warning -> !isTold(warning))
               .map(warning -> ": " + warning.inWords())
               .orElse("");

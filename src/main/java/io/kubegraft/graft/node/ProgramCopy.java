@@ -42,7 +42,7 @@ public final class ProgramCopy implements Work {
                     .orElseThrow(() ->
                         new StepException(
                             Code.COPY_FAILED,
-                            donor.name() + ": no longer there: " + path,
+                            donor.name() + ": no longer present: " + path,
                             Next.plan().as("reads the donor again"))))
             .toList();
     PresentFiles present = PresentFiles.behindLinks(newcomer, paths);

@@ -43,7 +43,7 @@ final class ProgramStream {
 
   void send(List<ModelFile> programs, Work.Progress progress) {
     stream(programs, progress);
-    StringBuilder script = new StringBuilder("# write the programs to disk\nset -e\n");
+    StringBuilder script = new StringBuilder("# write the binaries to disk\nset -e\n");
     // tar keeps the number of an owner that has no name. chown would clear a setuid bit.
     programs.stream()
         .filter(file -> file.mode().length() <= 3)
@@ -84,7 +84,7 @@ final class ProgramStream {
   }
 
   String inWords(List<ModelFile> programs) {
-    return "programs: "
+    return "binaries: "
         + programs.size()
         + routes.detour(from, to).map(why -> " (through this machine: " + why + ")").orElse("");
   }
@@ -112,9 +112,9 @@ final class ProgramStream {
     return routes.copy(
         goods,
         from,
-        "# send programs\n" + tar(programs),
+        "# send binaries\n" + tar(programs),
         to,
-        "# receive programs\n" + SteadyWrites.during("tar -C / -xpf - && cat >/dev/null"),
+        "# receive binaries\n" + SteadyWrites.during("tar -C / -xpf - && cat >/dev/null"),
         passed -> progress.at("programs", Math.min(before + passed, total), total));
   }
 
@@ -124,13 +124,13 @@ final class ProgramStream {
     routes.copy(
         goods,
         from,
-        "# send programs, compressed\nexec 3>&1\nstatus=$({ {\n"
+        "# send binaries, compressed\nexec 3>&1\nstatus=$({ {\n"
             + tar(programs)
             + "echo $? >&4\n} | gzip -1 >&3; } 4>&1)\nexit \"$status\"\n",
         to,
-        "# receive programs\n"
+        "# receive binaries\n"
             + SteadyWrites.during("gzip -dc | { tar -C / -xpf - && cat >/dev/null; }"),
-        passed -> progress.at("programs, compressed", passed, 0));
+        passed -> progress.at("binaries, compressed", passed, 0));
   }
 
   private static String tar(List<ModelFile> programs) {

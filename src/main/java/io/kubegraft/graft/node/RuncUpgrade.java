@@ -18,7 +18,7 @@ public record RuncUpgrade(Host host, CompanionAction.Runc action) implements Wor
   private String version(String program) {
     return "v"
         + host.must(
-                Script.of("ask runc for its version", "observe/host/runtime-kind.sh")
+                Script.of("read runc's version", "observe/host/runtime-kind.sh")
                     .then("runc_version " + program),
                 LIMIT)
             .strip();
@@ -54,6 +54,6 @@ public record RuncUpgrade(Host host, CompanionAction.Runc action) implements Wor
         Code.UPGRADE,
         host.name() + ": " + what,
         Next.on(host.name(), Shell.word(action.source()) + " --version")
-            .then(Next.applyWith("--keep runc").as("leaves it as it is")));
+            .then(Next.applyWith("--keep runc").as("keeps the current version")));
   }
 }

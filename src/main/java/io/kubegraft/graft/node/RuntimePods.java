@@ -30,10 +30,10 @@ final class RuntimePods {
       throw new StepException(
           Code.REMOVAL,
           host.name()
-              + ": its container runtime does not say which pods are there, and they may still run"
+              + ": its container runtime does not list its pods, and they may still be running"
               + (output.tail().isEmpty() ? "" : ": " + output.tail()),
           Next.on(host.name(), "crictl pods")
-              .as("must answer: restart the container runtime, or install crictl")
+              .as("must respond: restart the container runtime, or install crictl")
               .thenApply());
     }
     return output.stdout().lines().toList();
@@ -75,7 +75,7 @@ final class RuntimePods {
           Code.REMOVAL,
           host.name() + ": pods could not be removed: " + staying.orElse(Many.names(left)),
           Next.on(host.name(), "systemctl restart containerd")
-              .as("ends its wait for a plugin that hangs; containers run on")
+              .as("aborts its wait for a hung plugin; containers keep running")
               .thenApply());
     }
   }
@@ -104,7 +104,7 @@ final class RuntimePods {
             .replace("\\\"", "\"")
             .replaceFirst("^failed to destroy network for sandbox \"\\w*\": ", "");
     return cause.isBlank() || logLine.contains("code = DeadlineExceeded")
-        ? "no answer in time"
+        ? "no response in time"
         : cause;
   }
 }

@@ -55,7 +55,7 @@ public final class RuntimeUpgrade implements Work {
   }
 
   private String serving() {
-    return host.must(script("ask containerd for its version", "serving"), TO_CHANGE).strip();
+    return host.must(script("read containerd's version", "serving"), TO_CHANGE).strip();
   }
 
   @Override
@@ -76,22 +76,22 @@ public final class RuntimeUpgrade implements Work {
     }
     progress.at("restarting containerd");
     host.must(
-        script("replace containerd's programs", "new_programs " + Shell.quote(folder)), TO_CHANGE);
+        script("replace containerd's binaries", "new_programs " + Shell.quote(folder)), TO_CHANGE);
     Optional<String> failed = restarted(action.to(), progress);
     if (failed.isEmpty()) {
       return before + " → " + action.to();
     }
     String log = Rollback.log(() -> UnitLog.of(host, "containerd", 10));
-    progress.at("the new containerd did not come up; the old one comes back");
+    progress.at("the new containerd did not start; rolling back");
     String back =
         Rollback.to(
             "containerd " + before,
             () -> {
-              host.must(script("put containerd's old programs back", "old_programs"), TO_CHANGE);
+              host.must(script("roll back containerd's binaries", "old_programs"), TO_CHANGE);
               return restarted(before, progress);
             });
     throw failure(
-        "containerd " + action.to() + " did not come up (" + failed.get() + ")", back + log);
+        "containerd " + action.to() + " did not start (" + failed.get() + ")", back + log);
   }
 
   /// The plan has asked the same, unless the program does not run where the plan was made.
@@ -125,7 +125,7 @@ public final class RuntimeUpgrade implements Work {
   private Optional<String> missing(String version) {
     String runs = serving();
     if (runs.isEmpty()) {
-      return Optional.of("containerd does not serve kubelets");
+      return Optional.of("containerd does not serve the CRI");
     }
     return runs.equals(version) ? Optional.empty() : Optional.of("containerd " + runs + " runs");
   }

@@ -10,6 +10,7 @@ import io.kubegraft.observe.ServedCertificate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.node.ServingRequest;
 import io.kubegraft.plan.step.Action.RequestServing;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -105,8 +106,9 @@ public final class ServingCertificate implements Work {
     }
     String names = waiting.stream().map(SigningRequest::name).collect(Collectors.joining(" "));
     if (!action.approve()) {
-      return "NOT APPROVED YET. kubectl logs and exec fail on this node until you run: kubectl"
-          + " certificate approve "
+      return "NOT APPROVED YET."
+          + Step.NOTE
+          + "kubectl logs and exec fail on this node until you run: kubectl certificate approve "
           + names
           + strangers();
     }

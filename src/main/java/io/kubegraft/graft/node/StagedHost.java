@@ -30,7 +30,7 @@ public record StagedHost(Host host) {
         .ok()) {
       throw new StepException(
           Code.HOST_LEFTOVER,
-          host.name() + " is not staged: it has joined a cluster, or begun to",
+          host.name() + " is not staged: it has joined a cluster, or started to",
           Next.kubegraft("check " + host.name()));
     }
     host.must(
@@ -97,7 +97,7 @@ public record StagedHost(Host host) {
     WrittenSettings.takeBack(host);
     host.must(script("let containerd read its own files").then("reload"), LIMIT);
     forget();
-    return "removed; packages stay" + (stays.isEmpty() ? "" : "; " + stays);
+    return "removed; packages are kept" + (stays.isEmpty() ? "" : "; " + stays);
   }
 
   private static Script script(String title) {

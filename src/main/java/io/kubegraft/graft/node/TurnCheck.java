@@ -23,7 +23,7 @@ public final class TurnCheck implements Work {
   public String act(Progress progress) {
     progress.at("running " + action.command());
     return new OwnCommand(
-            "your check",
+            "your health check",
             Code.UPGRADE_CHECK,
             action.command(),
             Stream.of(List.of(action.version()), action.nodes()).flatMap(List::stream).toList(),

@@ -38,8 +38,8 @@ public final class TurnCordon implements Work {
     if (api.nodes().named(action.nodeName()).filter(Node::unschedulable).isPresent()) {
       throw new StepException(
           Code.DRAIN,
-          "somebody has cordoned node " + action.nodeName() + " since the plan was made",
-          Next.kubectl("uncordon " + action.nodeName()).as("if it may take pods").thenApply());
+          "someone has cordoned node " + action.nodeName() + " since the plan was made",
+          Next.kubectl("uncordon " + action.nodeName()).as("if it may accept pods").thenApply());
     }
     api.nodes().label(action.nodeName(), Map.of(TurnAction.LABEL, action.version()));
     api.pods().cordon(action.nodeName());
@@ -51,7 +51,7 @@ public final class TurnCordon implements Work {
     if (!check()) {
       throw new StepException(
           Code.DRAIN,
-          "node " + action.nodeName() + " is schedulable again: another program uncordoned it",
+          "node " + action.nodeName() + " is schedulable again: something else uncordoned it",
           Next.kubectl("get node " + action.nodeName()).thenApply());
     }
   }

@@ -64,7 +64,7 @@ public final class TurnDrain implements Work {
     if (failure.code() != Code.DRAIN && failure.code() != Code.LAST_REPLICA) {
       return failure;
     }
-    String then = workloads.isCordonedByUs() ? "takes pods again." : "stays cordoned.";
+    String then = workloads.isCordonedByUs() ? "accepts pods again." : "stays cordoned.";
     try {
       if (failure.code() == Code.LAST_REPLICA) {
         workloads.uncordon();

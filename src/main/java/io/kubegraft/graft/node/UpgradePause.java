@@ -7,7 +7,7 @@ import io.kubegraft.graft.step.Work;
 public final class UpgradePause implements Work {
   @Override
   public String act(Progress progress) {
-    return "you said yes";
+    return "confirmed";
   }
 
   @Override

@@ -12,7 +12,7 @@ public final class WrittenSettings {
   /// Only the files change: what else runs on the host may rely on the kernel's present values.
   public static void takeBack(Host host) {
     host.must(
-        Script.of("take saved kernel settings back", "graft/node/settings-back.sh"),
+        Script.of("revert saved kernel settings", "graft/node/settings-back.sh"),
         Duration.ofMinutes(1));
   }
 }

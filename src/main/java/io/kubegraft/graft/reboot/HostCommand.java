@@ -74,14 +74,14 @@ public final class HostCommand implements Work {
     boolean runs = said.getFirst().equals("running");
     String how =
         said.getFirst().equals("gone")
-            ? "was ended, or has rebooted the host itself"
-            : "ended with exit status " + said.getFirst();
+            ? "was terminated, or rebooted the host itself"
+            : "exited with status " + said.getFirst();
     throw new StepException(
         Code.REBOOT,
         "%s: your command %s. The host stays drained\n%s"
             .formatted(
                 host.name(),
-                runs ? "still runs after " + action.seconds() + " s (--run-timeout)" : how,
+                runs ? "is still running after " + action.seconds() + " s (--run-timeout)" : how,
                 String.join(
                     "\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()))),
         (runs

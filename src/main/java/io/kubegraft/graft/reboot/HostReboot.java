@@ -37,7 +37,7 @@ public record HostReboot(
   public String act(Progress progress) {
     // An automatic update may be writing the next kernel.
     new PackageLock(host).awaitFree(progress);
-    progress.at("checking that it can come back");
+    progress.at("checking that it can boot and rejoin");
     BootFacts facts = BootProbe.read(host);
     if (action.ifRequired() && facts.required().isEmpty()) {
       mark(facts, true);

@@ -47,8 +47,7 @@ public final class HostReturn {
             .map(mark -> new RebootMark(round, mark.bootId(), mark.at(), false))
             .orElseThrow(() ->
                 failure(
-                    "its entry in the ConfigMap kube-system/kubegraft-reboot is gone",
-                    Next.none())),
+                    "its entry in ConfigMap kube-system/kubegraft-reboot is gone", Next.none())),
         progress);
   }
 
@@ -59,7 +58,7 @@ public final class HostReturn {
           throw failure(
               "it is not back after " + duties.seconds() + " s (--boot-timeout): " + what,
               Next.on(host.name(), "systemctl --failed; journalctl -b -p err -n 30")
-                  .as("or look at its console"));
+                  .as("or check its console"));
         });
     cluster
         .api()
@@ -74,7 +73,7 @@ public final class HostReturn {
       said =
           host.must(
                   """
-                  # ask the host for its boot ID
+                  # read the boot ID
                   cat /proc/sys/kernel/random/boot_id
                   [ ! -e %s ] || echo refused
                   case $(systemctl is-system-running):$(systemctl is-active kubelet.service) in
@@ -90,7 +89,7 @@ public final class HostReturn {
     }
     if (said.contains("refused")) {
       throw failure(
-          "systemd has refused to reboot it",
+          "systemd refused to reboot it",
           Next.on(host.name(), "journalctl -u kubegraft-reboot -n 20; systemd-inhibit --list"));
     }
     if (said.isEmpty() || said.getFirst().equals(mark.bootId())) {
@@ -119,7 +118,7 @@ public final class HostReturn {
       Waiting.pause(AFTER_A_REFUSAL, host.name() + ": interrupted while it booted", Next.apply());
     }
     host.hangUp();
-    return "it is away: " + why.getMessage();
+    return "it is unreachable: " + why.getMessage();
   }
 
   private Optional<String> ofNode(String node, String bootId, Instant since) {
@@ -147,7 +146,7 @@ public final class HostReturn {
                         && !duties.spared().contains(daemon.pod().workload()))
                 .findFirst()
                 .map(daemon ->
-                    "the pod of DaemonSet %s is not ready again (--accept-daemonset goes on without it)"
+                    "the pod of DaemonSet %s is not ready again (--accept-daemonset continues without it)"
                         .formatted(daemon.pod().workload())));
   }
 
@@ -157,6 +156,6 @@ public final class HostReturn {
 
   private StepException failure(String what, Next next) {
     return new StepException(
-        Code.REBOOT, host.name() + ": " + what + ". No further wave is begun", next.thenApply());
+        Code.REBOOT, host.name() + ": " + what + ". No further wave is started", next.thenApply());
   }
 }

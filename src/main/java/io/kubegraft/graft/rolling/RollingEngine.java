@@ -150,7 +150,7 @@ public final class RollingEngine {
                   ? gate.admitRestart(node, now)
                   : Optional.empty());
         },
-        step.host() + " is not disturbed yet",
+        step.host() + " is on hold",
         progress);
   }
 

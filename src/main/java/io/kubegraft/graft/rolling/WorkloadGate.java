@@ -163,7 +163,7 @@ public final class WorkloadGate {
     Optional<String> stuck =
         moves.getOrDefault(workload.fullName(), 0) < MOST_MOVES
             ? evict(pod).map(refused -> "none can be evicted: " + refused.why())
-            : Optional.of("the scheduler puts each replacement there again");
+            : Optional.of("the scheduler keeps placing each replacement there");
     Optional<Hold> hold = hold(pod, workload, true);
     if (stuck.isEmpty()) {
       moves.merge(workload.fullName(), 1, Integer::sum);

@@ -24,7 +24,7 @@ public final class NeededImages {
       throw new StepException(
           Code.IMAGES,
           host.name()
-              + ": nothing was restarted, because these images are not there: "
+              + ": nothing was restarted, because these images are missing: "
               + String.join(", ", missing),
           Next.on(host.name(), "df -h /var/lib/containerd")
               .as("a kubelet deletes unused images when the disk is 85 % full")

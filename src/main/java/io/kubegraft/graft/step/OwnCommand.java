@@ -53,7 +53,7 @@ public record OwnCommand(
     try {
       if (!process.waitFor(TimeLimits.stretched(limit))) {
         end(process);
-        throw failure("it did not end within " + TimeLimits.stretched(limit).toSeconds() + " s");
+        throw failure("it did not finish within " + TimeLimits.stretched(limit).toSeconds() + " s");
       }
     } catch (InterruptedException e) {
       end(process);
@@ -84,7 +84,7 @@ public record OwnCommand(
                     + words.stream()
                         .map(word -> " " + Shell.word(word))
                         .collect(Collectors.joining()))
-            .as("must work")
+            .as("must succeed")
             .thenApply());
   }
 }

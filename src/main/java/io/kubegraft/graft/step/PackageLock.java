@@ -63,7 +63,7 @@ public final class PackageLock {
 
   private void pause() {
     Waiting.pause(
-        pause, host.name() + ": interrupted while its package manager was in use", Next.apply());
+        pause, host.name() + ": interrupted while its package manager was locked", Next.apply());
   }
 
   private void awaitFree(Progress progress, Deadline end) {
@@ -73,13 +73,13 @@ public final class PackageLock {
       if (end.passed()) {
         throw new StepException(
             Code.PACKAGE_BUSY,
-            "%s: its package manager has been in use for %s minutes: %s"
+            "%s: its package manager has been locked for %s minutes: %s"
                 .formatted(host.name(), end.total().toMinutes(), who),
             Next.on(host.name(), "ps -fp " + user.get().pid())
-                .as("shows what it does; when it is done:")
+                .as("shows what it is doing; when it finishes:")
                 .thenApply());
       }
-      progress.at("waiting: the package manager is in use: " + who);
+      progress.at("waiting: the package manager is locked: " + who);
       pause();
       user = user();
     }

@@ -79,7 +79,7 @@ record PodHandover(ManagedFile manifest, PodProcesses processes, Duration limit)
           .podsEnd(old, POD_LIMIT)
           .ifPresentOrElse(
               known -> writeAgain(later, old, known),
-              () -> log("the old pod stays; the kubelet starts the new one in its own time"));
+              () -> log("the old pod is still running; the kubelet will start the new one later"));
     }
     return gone;
   }
@@ -90,7 +90,7 @@ record PodHandover(ManagedFile manifest, PodProcesses processes, Duration limit)
     for (int written = 0; written < texts.size(); written++) {
       manifest.replace(texts.get(written));
       if (processes.podBegins(ended, known, BEGINS)) {
-        log("a new pod has begun after " + (written + 2) + " writes");
+        log("a new pod started after " + (written + 2) + " writes");
         return;
       }
     }
@@ -101,7 +101,7 @@ record PodHandover(ManagedFile manifest, PodProcesses processes, Duration limit)
   /// to.
   private boolean putsOff(List<Running> old) {
     Script version =
-        Script.of("ask the kubelet for its version", "observe/host/runtime-kind.sh")
+        Script.of("read the kubelet's version", "observe/host/runtime-kind.sh")
             .then("\"$(kubelet_program)\" --version");
     return !old.isEmpty()
         && old.stream().noneMatch(process -> process.pod().isEmpty())

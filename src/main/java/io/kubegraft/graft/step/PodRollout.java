@@ -54,7 +54,7 @@ record PodRollout(
   Optional<String> missing(String text) {
     List<Running> running = processes.running();
     return (running.isEmpty()
-            ? Optional.of("does not run yet")
+            ? Optional.of("is not running yet")
             : running.stream()
                 .flatMap(process -> server.difference(text, process.flags()).stream())
                 .findFirst()

@@ -28,8 +28,9 @@ public final class Reachability {
         + switch (reach) {
           case OPEN -> " can be reached from " + from;
           case REFUSED ->
-              " can't be reached from " + from + " (connection refused: no program listens there)";
-          case SILENT -> " can't be reached from " + from + " (no answer within 3 s): a firewall?";
+              " can't be reached from " + from + " (connection refused: nothing listens there)";
+          case SILENT ->
+              " can't be reached from " + from + " (no response within 3 s): a firewall?";
           case NO_WAY ->
               " can't be reached from "
                   + from

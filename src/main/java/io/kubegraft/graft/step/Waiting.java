@@ -80,11 +80,9 @@ public record Waiting(Duration limit, Duration pause, Progress progress, Duratio
     Deadline end = Deadline.in(limit);
     Optional<String> what = look(missing);
     while (what.isPresent() && !end.passed()) {
-      progress.at("waiting: " + what.orElseThrow().lines().findFirst().orElse(""));
-      pause(
-          pauseAfter(end.total().minus(end.left())),
-          "interrupted while waiting: " + what.orElseThrow(),
-          next);
+      Duration waited = end.total().minus(end.left());
+      progress.at("waiting: " + WaitReason.shown(what.orElseThrow(), waited));
+      pause(pauseAfter(waited), "interrupted while waiting: " + what.orElseThrow(), next);
       what = look(missing);
     }
     return what;
@@ -107,7 +105,7 @@ public record Waiting(Duration limit, Duration pause, Progress progress, Duratio
       if (isAnAnswer(e)) {
         throw e;
       }
-      return Optional.of("the API does not answer: " + ApiWords.of(e));
+      return Optional.of("the API does not respond: " + ApiWords.of(e));
     }
   }
 

@@ -41,11 +41,11 @@ record ClosedWay(Pod from, Pod to, UnaryOperator<String> named) {
     String between =
         ends.formatted(named.apply(sender.party().node()), named.apply(receiver.party().node()));
     return switch (overlay) {
-      case "none" -> "packets with pods' addresses, routed without an overlay, are lost " + between;
+      case "none" -> "packets with pod addresses, routed without an overlay, are lost " + between;
       case "unrouted" ->
           "packets are lost %s: %s has only its default route for %s"
               .formatted(between, sender.party().node(), receiver.address());
-      default -> "the pod network's " + overlay + " is closed " + between;
+      default -> "the pod network's " + overlay + " is blocked " + between;
     };
   }
 
@@ -60,8 +60,8 @@ record ClosedWay(Pod from, Pod to, UnaryOperator<String> named) {
   String size(String seen) {
     long largest = PodPackets.of(from).number("largest", to.address());
     return largest == 0
-        ? seen + "; a small one gets no answer either: UDP or ICMP is filtered"
-        : "%s; the largest that arrives whole has %s bytes: an MTU on the way is too large or too small"
+        ? seen + "; a small one gets no response either: UDP or ICMP is filtered"
+        : "%s; the largest that arrives intact has %s bytes: an MTU on the path is too large or too small"
             .formatted(seen, largest);
   }
 }

@@ -218,7 +218,7 @@ public final class LiveProbes implements Probes, AutoCloseable {
         return way.direction(seen);
       }
     } catch (RemoteException e) {
-      return seen + "; no more can be said: " + e.getMessage();
+      return seen + "; no further diagnosis: " + e.getMessage();
     }
   }
 

@@ -38,7 +38,7 @@ record PodPackets(Host host, String uid) {
     script.append("wait\n");
     Map<String, String> said = new HashMap<>();
     host.must(
-            Script.of("send packets from the trial's pod", "graft/trial/enter.sh")
+            Script.of("send packets from the smoke test pod", "graft/trial/enter.sh")
                 .with("uid", uid)
                 .with("script", script.toString()),
             LIMIT)

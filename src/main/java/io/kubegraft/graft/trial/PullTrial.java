@@ -25,7 +25,7 @@ public record PullTrial(TrialPods pods, Pull action) implements Work {
       "(ErrImage|ImagePull|InvalidImageName|RegistryUnavailable|SignatureValidationFailed).*";
 
   private static final Next UNTRIED =
-      Next.applyWith("--skip-trial").as("if you know that every node can pull them");
+      Next.applyWith("--skip-smoke-test").as("if you know that every node can pull them");
 
   @Override
   public String act(Progress progress) {
@@ -36,7 +36,7 @@ public record PullTrial(TrialPods pods, Pull action) implements Work {
     if (!failures.isEmpty()) {
       throw new StepException(
           Code.IMAGES,
-          "%s has not pulled these images, and pods here take no loaded one:\n%s"
+          "%s could not pull these images, and pods here can't use preloaded ones:\n%s"
               .formatted(action.nodeName(), String.join("\n", failures)),
           Next.words(
                   "push them to that registry, or let the nodes reach it; kubegraft fetch saves them"

@@ -112,7 +112,7 @@ final class SharedPods {
   static StepException refusal(String why) {
     return new StepException(
         Code.TRIAL_REFUSED,
-        "the cluster refuses the trial's pod in kube-system: " + why,
+        "the cluster rejects the smoke test pod in kube-system: " + why,
         Next.words("allow pods with the label " + TrialPods.SELECTOR + " in kube-system"));
   }
 

@@ -72,7 +72,7 @@ public final class Trial {
   }
 
   private Verdict run(Duration patience) {
-    progress.at("starting the trial's pod");
+    progress.at("starting the smoke test pod");
     sideBySide(
         parties.stream()
             .map(party -> () -> pods.add(probes.start(party, Optional.empty(), progress))));

@@ -28,11 +28,11 @@ public final class TrialAdmission {
             name -> pods.refusal(name, USUAL_IMAGE).flatMap(_ -> pods.refusal(name, image(node))))
         .map(why ->
             new Note(
-                "in a dry run the cluster refuses the trial's pod in kube-system: "
+                "in a dry run the cluster rejects the smoke test pod in kube-system: "
                     + why
-                    + ". The run would stop at the first trial. Allow pods with the label "
+                    + ". The run would stop at the first smoke test. Allow pods with the label "
                     + TrialPods.SELECTOR
-                    + " there, or go on without a trial: --skip-trial"));
+                    + " there, or use --skip-smoke-test"));
   }
 
   private static Stream<String> tried(Action action) {

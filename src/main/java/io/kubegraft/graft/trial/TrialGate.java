@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /// The trial that a node must pass before it takes workloads.
 @FunctionalInterface
 public interface TrialGate {
-  TrialGate SKIPPED = (_, _) -> "; no trial (--skip-trial)";
+  TrialGate SKIPPED = (_, _) -> "; no smoke test (--skip-smoke-test)";
 
   /// How long the other nodes may take to learn of a node: BGP sessions, kube-proxy's rules.
   Duration PATIENCE = Duration.ofSeconds(60);
@@ -39,7 +39,8 @@ public interface TrialGate {
   }
 
   static TrialGate of(Probes probes, Party node, Optional<Party> sibling, Duration patience) {
-    Next orSkip = Next.apply().then(Next.applyWith("--skip-trial").as("goes on without a trial"));
+    Next orSkip =
+        Next.apply().then(Next.applyWith("--skip-smoke-test").as("continues without a smoke test"));
     return (stays, progress) -> {
       Verdict verdict;
       try {
@@ -50,7 +51,7 @@ public interface TrialGate {
         }
         throw new StepException(
             e.code(),
-            node.name() + " can't be tried, and " + stays + ": " + e.getMessage(),
+            node.name() + " can't be smoke-tested, and " + stays + ": " + e.getMessage(),
             e.next().then(orSkip),
             e);
       }
@@ -58,10 +59,10 @@ public interface TrialGate {
         throw new StepException(
             Code.TRIAL,
             node.name()
-                + " has failed its trial, and "
+                + " failed its smoke test, and "
                 + stays
                 + lines(verdict.faults(), "\n- ")
-                + lines(verdict.notes(), "\nNot its fault: "),
+                + lines(verdict.notes(), "\nNot caused by this node: "),
             Verdict.next(verdict.faults()).then(orSkip));
       }
       return passed(verdict, sibling.isPresent());
@@ -70,11 +71,11 @@ public interface TrialGate {
 
   private static String passed(Verdict verdict, boolean compared) {
     if (verdict.notes().isEmpty()) {
-      return "; trial passed" + (compared ? "" : " (there is no other node to reach)");
+      return "; smoke test passed" + (compared ? "" : " (there is no other node to reach)");
     }
-    return "; trial ended."
+    return "; smoke test finished."
         + Step.NOTE
-        + (compared ? "not this node's fault" : "there is no other node to compare with")
+        + (compared ? "not caused by this node" : "there is no other node to compare with")
         + lines(verdict.notes(), " - ");
   }
 

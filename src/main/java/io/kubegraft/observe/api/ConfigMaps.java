@@ -168,9 +168,8 @@ public final class ConfigMaps {
     if (map == null || map.getData() == null || map.getData().get("ClusterConfiguration") == null) {
       throw new ObserveException(
           Code.CLUSTER_UNREADABLE,
-          "ConfigMap kube-system/kubeadm-config with a ClusterConfiguration is"
-              + " missing: kubeadm did not make this cluster, or the ConfigMap was"
-              + " deleted",
+          "ConfigMap kube-system/kubeadm-config with a ClusterConfiguration is missing: kubeadm"
+              + " did not create this cluster, or the ConfigMap was deleted",
           Next.kubectl("-n kube-system get configmap kubeadm-config -o yaml"));
     }
     return map.getData().get("ClusterConfiguration");

@@ -120,7 +120,7 @@ public final class CoreDns {
     return pods(in(client).require()).stream()
         .flatMap(pod -> pod.getStatus().getConditions().stream())
         .filter(condition -> "Unschedulable".equals(condition.getReason()))
-        .map(condition -> "no node takes one new pod: " + condition.getMessage())
+        .map(condition -> "no node can schedule a new pod: " + condition.getMessage())
         .findFirst();
   }
 

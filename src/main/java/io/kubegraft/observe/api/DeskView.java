@@ -47,7 +47,7 @@ public record DeskView(List<Node> nodes, List<String> etcd) {
           Code.CLUSTER_UNREADABLE,
           "the cluster can't be read with " + kubeconfig + ": " + ApiWords.of(e),
           Next.here("kubectl --kubeconfig " + Shell.word(kubeconfig.toString()) + " get nodes")
-              .as("must work"),
+              .as("must succeed"),
           e);
     }
   }
@@ -56,7 +56,7 @@ public record DeskView(List<Node> nodes, List<String> etcd) {
   private static Config config(Path kubeconfig) {
     Next next =
         Next.here("kubectl --kubeconfig " + Shell.word(kubeconfig.toString()) + " get nodes")
-            .as("must work")
+            .as("must succeed")
             .then(Next.here("kubegraft inventory HOST").as("or log in to a control plane"));
     try {
       Config config = Config.fromKubeconfig(kubeconfig.toFile());
@@ -65,10 +65,10 @@ public record DeskView(List<Node> nodes, List<String> etcd) {
       }
     } catch (RuntimeException e) {
       throw new ObserveException(
-          Code.CLUSTER_UNREADABLE, kubeconfig + " is not a kubeconfig that can be read", next, e);
+          Code.CLUSTER_UNREADABLE, kubeconfig + " is not a readable kubeconfig", next, e);
     }
     throw new ObserveException(
-        Code.CLUSTER_UNREADABLE, kubeconfig + " is no kubeconfig with a current context", next);
+        Code.CLUSTER_UNREADABLE, kubeconfig + " is not a kubeconfig with a current context", next);
   }
 
   private static List<String> etcd(KubernetesClient client, List<Node> nodes) {

@@ -54,17 +54,17 @@ public final class EndingPods {
     String finalizer = "finalizer " + String.join(", ", finalizers);
     if (grace == 0 && !finalizers.isEmpty()) {
       return new Cause(
-          "it has ended, and is held by " + finalizer,
+          "it has terminated, and is held by " + finalizer,
           Next.kubectl(
                   named.formatted("patch")
                       + " --type=merge -p "
                       + Shell.quote("{\"metadata\":{\"finalizers\":null}}"))
-              .as("only if the program that set the finalizer will not take it away"));
+              .as("only if the controller that set the finalizer will not remove it"));
     }
     String also = finalizers.isEmpty() ? "" : "; it also has " + finalizer;
     if (notReady.isPresent()) {
       return new Cause(
-          "no kubelet ends it, the node is " + notReady.get() + also,
+          "no kubelet can terminate it, the node is " + notReady.get() + also,
           Next.kubectl("describe node " + Shell.word(node))
               .then(
                   Next.words("start its kubelet; if the host is dead, remove it with --offline")));
@@ -72,12 +72,11 @@ public final class EndingPods {
     if (Instant.parse(pod.getDeletionTimestamp()).isAfter(time.instant())) {
       return new Cause(
           "its grace period of " + grace + " s lasts until " + pod.getDeletionTimestamp() + also,
-          Next.words(
-              "continue when that is over; --drain-timeout " + (grace + 60) + " waits that long"));
+          Next.words("resume after that; --drain-timeout " + (grace + 60) + " waits that long"));
     }
     return new Cause(
-        "its grace period is over, and the kubelet has not ended it" + also,
+        "its grace period is over, and the kubelet has not terminated it" + also,
         Next.kubectl(named.formatted("describe"))
-            .as("its events name a volume, or the pod network, that does not let go"));
+            .as("its events name the volume or network plugin that blocks it"));
   }
 }

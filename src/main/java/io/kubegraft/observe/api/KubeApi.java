@@ -441,7 +441,7 @@ public final class KubeApi implements AutoCloseable {
       throw new ObserveException(
           Code.CLUSTER_UNREADABLE,
           "the CA in admin.conf is not a valid certificate",
-          Next.words("make a new admin.conf: kubeadm kubeconfig user --help"),
+          Next.words("generate a new admin.conf: kubeadm kubeconfig user --help"),
           e);
     }
   }

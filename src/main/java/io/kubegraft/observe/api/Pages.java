@@ -100,10 +100,10 @@ final class Pages {
         if (end.passed()) {
           throw new ObserveException(
               Code.CLUSTER_UNREADABLE,
-              "the API server has too much to do: it asked to wait (429) for more than %s s: %s"
+              "the API server is overloaded: it throttled requests (429) for more than %s s: %s"
                   .formatted(BUSY.toSeconds(), ApiWords.of(e)),
               Next.kubectl("get --raw /metrics | grep apiserver_flowcontrol_current_inqueue")
-                  .as("shows who waits there"),
+                  .as("shows what is queued"),
               e);
         }
       }

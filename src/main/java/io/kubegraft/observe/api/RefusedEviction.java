@@ -21,9 +21,9 @@ public record RefusedEviction(String why, Next look) {
             : FromApi.orEmpty(refused.getStatus().getDetails().getCauses());
     if (causes.stream().anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()))) {
       return new RefusedEviction(
-          "its namespace " + pod.namespace() + " is being deleted, and has not ended",
+          "its namespace " + pod.namespace() + " is still terminating",
           Next.kubectl("get namespace " + pod.namespace() + " -o yaml")
-              .as("its conditions say what is left in it"));
+              .as("its conditions show what is left in it"));
     }
     String told =
         causes.stream()

@@ -133,7 +133,7 @@ public final class StaticPods {
       }
       // A kubelet asks an API server who may ask. One that has just started has not read its roles
       // yet and says no, which the kubelet remembers for 30 s.
-      return Optional.of("the kubelet can't be asked for its pods: " + ApiWords.of(e));
+      return Optional.of("the kubelet's pods can't be listed: " + ApiWords.of(e));
     }
     PodList known =
         client

@@ -251,7 +251,7 @@ public final class TrialPods {
   public State state(String name) {
     Pod pod = client.pods().inNamespace(NAMESPACE).withName(name).get();
     if (pod == null) {
-      return new State("", "", Optional.of("something has deleted it"), true);
+      return new State("", "", Optional.of("something deleted it"), true);
     }
     PodStatus status = Optional.ofNullable(pod.getStatus()).orElseGet(PodStatus::new);
     String phase = FromApi.text(status.getPhase());

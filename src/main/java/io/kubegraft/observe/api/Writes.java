@@ -87,7 +87,7 @@ final class Writes {
     String words = ApiWords.of(said);
     if (wasOvertaken(said)) {
       return what
-          + " could not be changed: another program changed it between reading and writing, "
+          + " could not be changed: another client changed it between read and write, "
           + tries
           + " times in "
           + limit.toSeconds()
@@ -96,7 +96,7 @@ final class Writes {
           + ")";
     }
     return said.getCode() == TOO_MANY_REQUESTS
-        ? "%s could not be changed: the API server asked to wait (429) for %s s: %s"
+        ? "%s could not be changed: the API server throttled requests (429) for %s s: %s"
             .formatted(what, limit.toSeconds(), words)
         : "%s could not be changed: the API server did not confirm it within %s s: %s"
             .formatted(what, limit.toSeconds(), words);

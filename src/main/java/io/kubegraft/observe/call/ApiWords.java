@@ -13,7 +13,7 @@ public final class ApiWords {
   public static String of(Throwable problem) {
     for (Throwable each = problem; each != null; each = each.getCause()) {
       if (each instanceof KubernetesClientException answer && answer.getCode() > 0) {
-        return "it answers " + answer.getCode() + said(answer);
+        return "it returns " + answer.getCode() + said(answer);
       }
       if (each instanceof ObserveException || each instanceof EtcdCallException) {
         return firstLine(String.valueOf(each.getMessage()));
@@ -24,7 +24,7 @@ public final class ApiWords {
 
   /// Of a server of the cluster, whose certificates kubegraft can list.
   static String plain(Throwable problem) {
-    return PlainWords.of(problem).replace("; are the clocks right?", " (see kubegraft certs)");
+    return PlainWords.of(problem).replace("; are the clocks correct?", " (see kubegraft certs)");
   }
 
   private static String said(KubernetesClientException answer) {

@@ -52,7 +52,7 @@ public final class Calls {
         if (endNanos.getAsLong() - System.nanoTime() <= 0) {
           throw new ObserveException(
               Code.CLUSTER_UNREADABLE,
-              what + " did not answer in time; it may be waiting for an etcd member that is off",
+              what + " did not respond in time; it may be waiting for an etcd member that is down",
               Next.kubegraft("status").as("again in a minute"),
               e);
         }

@@ -54,7 +54,7 @@ public record ClientTls(KeyManagerFactory keys, TrustManagerFactory trusts) {
     } catch (GeneralSecurityException | IOException e) {
       throw new ObserveException(
           Code.CLUSTER_UNREADABLE,
-          whose + " can't be read: " + (e instanceof Missing ? e.getMessage() : "it is damaged"),
+          whose + " can't be read: " + (e instanceof Missing ? e.getMessage() : "it is corrupt"),
           Next.words(
               "check the files that kube-apiserver.yaml names: openssl x509 -noout"
                   + " -text -in FILE"),

@@ -29,7 +29,7 @@ public final class Unanswered {
             ? Optional.ofNullable(problem.getCause())
             : Optional.empty();
     return cause
-        .map(inside -> PlainWords.of(inside) + ", asked from " + problem.host())
+        .map(inside -> PlainWords.of(inside) + ", queried from " + problem.host())
         .orElseGet(() -> PlainWords.of(problem));
   }
 }

@@ -52,7 +52,7 @@ final class EtcdAnswers {
         false,
         told.isEmpty()
             ? new Health.Unhealthy("added, but never started")
-            : new Health.Unknown("not asked"),
+            : new Health.Unknown("not queried"),
         0,
         0,
         "");
@@ -134,7 +134,7 @@ final class EtcdAnswers {
     for (EtcdMember member : members) {
       if (member.peerUrls().stream().anyMatch(url -> url.endsWith(ODD))) {
         return new Health.Unhealthy(
-            "the peer URL of member %s has signs that a shell would read; `etcdctl member update`"
+            "the peer URL of member %s contains shell metacharacters; `etcdctl member update`"
                     .formatted(member.id())
                 + " changes it");
       }

@@ -164,7 +164,7 @@ public final class EtcdApi implements AutoCloseable {
         return new EtcdState(
             Set.of(),
             List.of(),
-            new Health.Unknown("no endpoint answers: " + String.join("; ", sorted(troubles))));
+            new Health.Unknown("no endpoint responds: " + String.join("; ", sorted(troubles))));
       }
       return state(list.get(), confirmed.isPresent());
     }
@@ -189,7 +189,7 @@ public final class EtcdApi implements AutoCloseable {
           members.add(
               listed.with(
                   new Health.Unhealthy(
-                      "it takes itself for the leader, and the majority follows another")));
+                      "it considers itself the leader, but the majority follows another")));
         } else {
           members.add(
               unasked.contains(listed.id()) || listed.clientUrls().isEmpty()
@@ -207,8 +207,7 @@ public final class EtcdApi implements AutoCloseable {
           clusterIds,
           members,
           !confirmed && health.isHealthy()
-              ? new Health.Unhealthy(
-                  "a majority of the members did not confirm the list of members")
+              ? new Health.Unhealthy("a majority of the members did not confirm the member list")
               : health);
     }
 
@@ -352,7 +351,7 @@ public final class EtcdApi implements AutoCloseable {
       }
       throw e;
     } catch (IOException e) {
-      throw new EtcdCallException(door(member) + V2_KEYS + " does not answer in JSON", false);
+      throw new EtcdCallException(door(member) + V2_KEYS + " does not respond with JSON", false);
     }
   }
 
@@ -453,7 +452,7 @@ public final class EtcdApi implements AutoCloseable {
     try {
       return JSON.readTree(answer);
     } catch (IOException e) {
-      throw new EtcdCallException(endpoint + path + " does not answer in JSON", false);
+      throw new EtcdCallException(endpoint + path + " does not respond with JSON", false);
     }
   }
 
@@ -480,15 +479,15 @@ public final class EtcdApi implements AutoCloseable {
       }
       return answer.body();
     } catch (HttpTimeoutException e) {
-      throw new EtcdCallException(target + " does not answer: " + Unanswered.why(way, e), false);
+      throw new EtcdCallException(target + " does not respond: " + Unanswered.why(way, e), false);
     } catch (IOException e) {
       if (again) {
         return exchange(target, path, body, end, false);
       }
-      throw new EtcdCallException(target + " does not answer: " + Unanswered.why(way, e), false);
+      throw new EtcdCallException(target + " does not respond: " + Unanswered.why(way, e), false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new EtcdCallException("interrupted while asking " + target, false);
+      throw new EtcdCallException("interrupted while querying " + target, false);
     }
   }
 

@@ -28,7 +28,7 @@ final class EtcdRefusal {
       String words = told.path("message").asText(told.path("error").asText());
       if (!words.isEmpty()) {
         return new EtcdCallException(
-            asked + " answers: " + words, VERDICTS.contains(told.path("code").asInt()));
+            asked + " responds: " + words, VERDICTS.contains(told.path("code").asInt()));
       }
     } catch (IOException e) {
       // Not etcd's own form: shown as it came.
@@ -40,25 +40,24 @@ final class EtcdRefusal {
 
   private static String words(String asked, int status, String body) {
     if (status == HttpURLConnection.HTTP_NOT_FOUND && asked.contains("/v3/")) {
-      return " answers 404: its JSON gateway is off, and kubegraft needs it. Remove"
-          + " ETCD_ENABLE_GRPC_GATEWAY=false from /etc/etcd.env on its host, then:"
-          + " `systemctl restart etcd`, one member at a time";
+      return " returns 404: its JSON gateway is disabled, and kubegraft needs it. Remove"
+          + " ETCD_ENABLE_GRPC_GATEWAY=false from /etc/etcd.env on its host, then: `systemctl"
+          + " restart etcd`, one member at a time";
     }
     if (status == HttpURLConnection.HTTP_UNSUPPORTED_TYPE) {
-      return " answers 415: this port accepts only gRPC, the JSON gateway has"
-          + " another one (ETCD_LISTEN_CLIENT_HTTP_URLS in /etc/etcd.env on its"
-          + " host). Add that URL to etcd.external.httpEndpoints in ConfigMap"
-          + " kube-system/kubeadm-config";
+      return " returns 415: this port accepts only gRPC, and the JSON gateway has its own"
+          + " (ETCD_LISTEN_CLIENT_HTTP_URLS in /etc/etcd.env on its host). Add that URL to"
+          + " etcd.external.httpEndpoints in ConfigMap kube-system/kubeadm-config";
     }
     if (body.contains("CommonName of client")) {
-      return " answers "
+      return " returns "
           + status
-          + ": authentication is switched on in this etcd (`etcdctl auth enable`), and then its"
-          + " JSON gateway, which kubegraft needs, accepts no client certificates. Kubernetes does"
-          + " not need it: API servers have client certificates. To switch it off: `etcdctl --user"
-          + " root auth disable`; then every client with a certificate of etcd's CA may do"
-          + " everything";
+          + ": authentication is enabled in this etcd (`etcdctl auth enable`), so its JSON"
+          + " gateway, which kubegraft needs, accepts no client certificates. Kubernetes does not"
+          + " need it: API servers have client certificates. To disable it: `etcdctl --user root"
+          + " auth disable`; every client with a certificate from the etcd CA then has full"
+          + " access";
     }
-    return " answers " + status + " " + body;
+    return " returns " + status + " " + body;
   }
 }

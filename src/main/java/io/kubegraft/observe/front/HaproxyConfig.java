@@ -94,7 +94,7 @@ public final class HaproxyConfig {
 
   private static Optional<String> doubt(Line line) {
     if (!line.word(0).equals("server")) {
-      return Optional.of(line.word(0) + " chooses servers in a way of its own");
+      return Optional.of(line.word(0) + " uses custom server selection");
     } else if (line.conditional()) {
       return Optional.of("conditions (.if) are not evaluated");
     } else if (option(line, "track").isPresent()) {
@@ -110,7 +110,7 @@ public final class HaproxyConfig {
     }
     return "give each API server a plain line (server NAME ADDRESS:PORT OPTIONS)"
         + (line.conditional() ? ", outside of any .if" : "")
-        + (has(line, "track") ? ", with check in the place of track and its value" : "");
+        + (has(line, "track") ? ", with check instead of track and its value" : "");
   }
 
   /// Whether its backends for the API lead to just these.

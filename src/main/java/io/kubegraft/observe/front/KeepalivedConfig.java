@@ -179,8 +179,8 @@ public final class KeepalivedConfig {
               all.add(
                   new Unclear(
                       it.span.where(),
-                      "keepalived's state, the proof of a change, is read only from keepalived.data",
-                      "take " + it.word(0) + " out, and reload keepalived",
+                      "keepalived's state, which verifies a change, is read only from keepalived.data",
+                      "remove " + it.word(0) + ", and reload keepalived",
                       about,
                       true)));
       List<String> paths =
@@ -190,10 +190,8 @@ public final class KeepalivedConfig {
           all.add(
               new Unclear(
                   instance.span.where(),
-                  "`include "
-                      + pattern
-                      + "` would also read the copy that is kept of a changed file",
-                  "let the file's name and that pattern end in .conf",
+                  "`include " + pattern + "` would also read the backup copy of a changed file",
+                  "make the file name and that pattern end in .conf",
                   about,
                   false));
         }
@@ -232,8 +230,8 @@ public final class KeepalivedConfig {
                 .map(peers ->
                     new Unclear(
                         peers.span.where(),
-                        "keepalived 1 does not tell which peers it has loaded",
-                        "let keepalived 2 or newer run",
+                        "keepalived 1 does not report which peers it has loaded",
+                        "upgrade to keepalived 2 or newer",
                         addresses(it),
                         true)))
         .toList();

@@ -154,7 +154,7 @@ final class KeepalivedSyntax {
       doubt(
           rest,
           "conditions (@), definitions ($NAME=) and loops (~) are not evaluated",
-          "write the lines out as they are meant for this host");
+          "expand these lines for this host");
       return true;
     }
     Matcher include = INCLUDE.matcher(rest.text());

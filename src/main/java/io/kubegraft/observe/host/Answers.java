@@ -65,7 +65,7 @@ public final class Answers {
       throws CertificateParsingException {
     X509Certificate before = CertificateProbe.chain(old.encoded()).getFirst();
     if (!CertificateProbe.digest(answer).equals(has.trust().requested().get(old.path()))) {
-      return Optional.of("it is not for the key of the request");
+      return Optional.of("it does not match the key of the request");
     }
     if (has.issuerOf(old).stream()
         .flatMap(ca -> CertificateProbe.chain(ca.encoded()).stream())
@@ -74,7 +74,7 @@ public final class Answers {
       return Optional.of("it is not signed by the CA of " + old.path());
     }
     if (answer.getBasicConstraints() >= 0) {
-      return Optional.of("it is the certificate of a CA");
+      return Optional.of("it is a CA certificate");
     }
     if (!identity(answer).equals(identity(before))) {
       return Optional.of(
@@ -104,7 +104,7 @@ public final class Answers {
             && ends > Math.max(now, old.replaces().orElse(old.ends()))
         ? Optional.empty()
         : Optional.of(
-            "it is valid from %s to %s, and must be valid now and end after the old one"
+            "it is valid from %s to %s, but must be valid now and expire after the old one"
                 .formatted(HostCertificate.time(begins), HostCertificate.time(ends)));
   }
 

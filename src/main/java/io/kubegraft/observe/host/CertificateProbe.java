@@ -98,7 +98,7 @@ public final class CertificateProbe {
                 new RemoteException(
                     host.name(),
                     RemoteException.Kind.COMMAND,
-                    host.name() + ": the script that reads the certificates did not run to its end",
+                    host.name() + ": the script that reads the certificates did not finish",
                     Next.on(host.name(), "date +%s").as("must print a number")));
     return probe.found(clock - now);
   }

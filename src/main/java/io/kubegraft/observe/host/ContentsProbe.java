@@ -58,7 +58,7 @@ public final class ContentsProbe {
     ProbeAnswer answer =
         ask(
             host,
-            "compare the host with its siblings",
+            "compare the host with its peers",
             "absent %s\nlive %s\nwithout_files"
                 .formatted(Shell.words(names(items, Kind.FILE).toList()), Shell.words(settings)));
     Set<String> absent = Set.copyOf(answer.all("absent"));

@@ -70,7 +70,8 @@ public final class EncryptionFile {
         .flatMap(entry -> StaticPod.list(StaticPod.map(entry).get("providers")).stream().skip(1))
         .anyMatch(later -> LOCAL.stream().anyMatch(StaticPod.map(later)::containsKey))) {
       throw new IllegalArgumentException(
-          "has keys in a later provider, which would stay. Finish that change first: store all that is encrypted again, and take the provider out");
+          "has keys in a later provider, which would be kept. Finish that change first: rewrite"
+              + " all encrypted objects, and remove the provider");
     }
     return new EncryptionFile(text);
   }
@@ -79,7 +80,7 @@ public final class EncryptionFile {
     try {
       return StaticPod.map(new Yaml(new SafeConstructor(new LoaderOptions())).load(text));
     } catch (YAMLException _) {
-      throw new IllegalArgumentException("is not one document of YAML or JSON");
+      throw new IllegalArgumentException("is not a single YAML or JSON document");
     }
   }
 
@@ -208,7 +209,7 @@ public final class EncryptionFile {
         .map(EncryptionFile::tree)
         .noneMatch(tree(live)::equals)) {
       throw new IllegalArgumentException(
-          "has changed since a rotation began. Undo that, or make the same change in its copy *%s. If the rotation's ConfigMap is gone, delete both copies *.kubegraft-* on all control planes"
+          "has changed since a rotation started. Undo that, or make the same change in its copy *%s. If the rotation's ConfigMap is gone, delete both *.kubegraft-* copies on all control planes"
               .formatted(rotation.what().from()));
     }
   }

@@ -83,14 +83,14 @@ public final class HostProbe {
           host.name(),
           RemoteException.Kind.COMMAND,
           host.name()
-              + ": the probe that looks at the host did not run to its end (exit status "
+              + ": the script that inspects the host did not finish (exit status "
               + output.exit()
               + ", "
               + output.stdout().lines().count()
-              + " lines came)"
+              + " lines received)"
               + (output.tail().isEmpty() ? "" : ":\n" + output.tail()),
           Next.on(host.name(), "date; uname -a; df -k /")
-              .as("must answer")
+              .as("must respond")
               .then(Next.kubegraft("check " + host.name())));
     }
     return answer;
@@ -153,7 +153,7 @@ public final class HostProbe {
     private static List<String> words(List<String> words) {
       for (String word : words) {
         if (!WORD.matcher(word).matches()) {
-          throw new IllegalArgumentException("a host can't be asked about `" + word + "`");
+          throw new IllegalArgumentException("a host can't be queried about `" + word + "`");
         }
       }
       return List.copyOf(words);

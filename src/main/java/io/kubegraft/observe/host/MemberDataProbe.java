@@ -42,7 +42,7 @@ public final class MemberDataProbe {
     MemberDataProbe probe =
         new MemberDataProbe(
             host.must(
-                Script.of("look at the data of etcd", "observe/host/member-data.sh"),
+                Script.of("inspect etcd's data", "observe/host/member-data.sh"),
                 Duration.ofMinutes(1)));
     return probe.fact("name").map(probe::member);
   }

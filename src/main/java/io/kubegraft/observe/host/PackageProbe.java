@@ -17,7 +17,7 @@ public final class PackageProbe {
   /// @return those of them
   public static Set<String> available(Host host, Collection<String> packages) {
     return host.must(
-            Script.of("ask the package manager", "observe/host/available.sh")
+            Script.of("query the package manager", "observe/host/available.sh")
                 .arguments(packages.stream().sorted().toList()),
             LIMIT)
         .lines()

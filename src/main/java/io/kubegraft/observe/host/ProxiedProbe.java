@@ -17,7 +17,7 @@ public final class ProxiedProbe {
   private ProxiedProbe() {}
 
   public static List<Proxied> programs(Host host) {
-    return host.must(Script.of("find programs with a proxy", "observe/host/proxied.sh"), LIMIT)
+    return host.must(Script.of("find components with a proxy", "observe/host/proxied.sh"), LIMIT)
         .lines()
         .distinct()
         .map(LINE::matcher)

@@ -69,7 +69,7 @@ public record Restore(
   @Override
   public Next then(ClusterSpec spec, RestoreFindings found, Plan plan) {
     return Next.kubegraft("status --deep")
-        .as("shows what no longer fits the hosts of today")
+        .as("shows what differs from the current hosts")
         .then(new RestorePlan(spec, found, wanted).undoFile().map(undoing).orElse(Next.none()));
   }
 

@@ -48,9 +48,10 @@ public record CertificateHosts(
               .toList();
       if (!others.isEmpty()) {
         System.err.println(
-            "Note: no API server can tell who is a node. Not read, because nothing in the inventory makes them one: "
+            "Note: no API server is available to list the nodes. Skipped, because the inventory"
+                + " gives them no role: "
                 + Many.names(others)
-                + ". The host variable kubernetes_role=node does");
+                + ". The host variable kubernetes_role=node includes them");
       }
       return of(down.spec(), names, inventory, ssh);
     }

@@ -62,7 +62,7 @@ public record Renew(RenewalRequest wanted) implements ClusterOperation<Renewal.F
         .collect(Collectors.toSet());
   }
 
-  /// That lie in the folder of `--requests`.
+  /// That lie in the folder of `--csr-dir`.
   static Map<String, Answer> answers(RenewalRequest wanted, CertificateSurvey certificates) {
     return wanted
         .requests()

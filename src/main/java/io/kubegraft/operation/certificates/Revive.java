@@ -41,10 +41,10 @@ record Revive(RenewalRequest wanted) implements HostOperation<CertificateHosts, 
   @Override
   public Next then(ClusterSpec spec, Found found, Plan plan) {
     if (plan.steps().stream().anyMatch(step -> step.action() instanceof CertificateAction.Ask)) {
-      return Next.apply().as("when the answers lie beside the requests");
+      return Next.apply().as("when the signed certificates are next to the requests");
     }
     return wanted.extension().isPresent()
         ? Next.apply().as("restarts the pods that have the old CA")
-        : Next.kubegraft("certs").as("shows whether more is due");
+        : Next.kubegraft("certs").as("shows whether more needs renewal");
   }
 }

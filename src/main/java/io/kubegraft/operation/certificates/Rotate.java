@@ -55,7 +55,8 @@ public record Rotate(RotationRequest wanted) implements ClusterOperation<Rounds.
                 host,
                 unlisted
                     ? SharedKey.unfit(
-                        "its API server does not list its keys at /openid/v1/jwks, so nothing could be proven: --service-account-issuer must be an https URL")
+                        "its API server does not list its keys at /openid/v1/jwks, so nothing could be"
+                            + " verified: --service-account-issuer must be an https URL")
                     : SharedKeyProbe.read(session.fleet().host(host), rotation)));
     return new Rounds.Found(
         session.cluster().read(),
@@ -128,7 +129,7 @@ public record Rotate(RotationRequest wanted) implements ClusterOperation<Rounds.
     return plan.steps().getLast().action() instanceof TrustAction.Gate gate
             && gate.stage() == Rotation.Stage.READY
         ? Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")
-            .as("when you have seen to the notes of the plan")
+            .as("when you have acted on the plan's notes")
         : Next.none();
   }
 }

@@ -74,16 +74,16 @@ public record InCluster(Optional<String> ca, Set<String> members) {
                       .formatted(is.as(), String.join(", ", is.atRest())),
                   false,
                   Next.on(host, "systemctl start " + String.join(" ", is.unitsAtRest()))
-                      .as("if it is to be in service")
-                      .then(Next.kubegraft("remove " + host).as("if it is to leave the cluster"))));
+                      .as("to put it into service")
+                      .then(Next.kubegraft("remove " + host).as("to remove it from the cluster"))));
     }
     if (!is.inService()) {
       return Optional.empty();
     }
     Next leave =
         Next.words(
-            "to add it to this cluster, take it out of its own first, with that cluster's tools; if"
-                + " it is the wrong host, correct its address in the inventory");
+            "to add it to this cluster, first remove it from its own, with that cluster's tools;"
+                + " if it is the wrong host, correct its address in the inventory");
     return Optional.of(
         whose == Whose.ANOTHER
             ? new CheckText.InCluster(

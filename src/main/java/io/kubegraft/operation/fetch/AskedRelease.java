@@ -45,7 +45,7 @@ public sealed interface AskedRelease {
     AskedRelease asked =
         known.orElseThrow(() ->
             new InputException(
-                "`" + word + "` is no released version of Kubernetes, such as 1.37 or 1.37.2",
+                "`" + word + "` is not a released Kubernetes version, such as 1.37 or 1.37.2",
                 command.apply("1.37")));
     if (asked.minor().compareTo(OLDEST) < 0) {
       throw new InputException(

@@ -107,13 +107,12 @@ public record Downloads(
   private ReleaseSite site(String address) {
     return ReleaseSite.at(address, environment, patience)
         .orElseThrow(() ->
-            new InputException(
-                FetchTroubles.withoutLogin(address) + " is not the address of a site", mend));
+            new InputException(FetchTroubles.withoutLogin(address) + " is not a valid URL", mend));
   }
 
   private TransferView view() {
     return TransferView.onStandardError(
-        environment, "Interrupted: the same command continues where it stopped.");
+        environment, "Interrupted: the same command resumes the download.");
   }
 
   private record Shown(TransferView view, FetchTroubles troubles) implements Fetch.Watcher {
@@ -129,7 +128,7 @@ public record Downloads(
 
     @Override
     public void brokeOff(Path file, Trouble why) {
-      view.say(file.toString(), "trying again: " + troubles.brief(why), false);
+      view.say(file.toString(), "retrying: " + troubles.brief(why), false);
     }
   }
 }

@@ -62,7 +62,7 @@ public record FetchFromNode(
       throw new RefusedException(
           Code.RELEASE_NODE,
           host.name() + " has another version: its kubelet is " + runs,
-          again.apply(runs.numbers()).as("takes that one"));
+          again.apply(runs.numbers()).as("fetches that version"));
     }
     return runs;
   }
@@ -86,6 +86,6 @@ public record FetchFromNode(
     return new RefusedException(
         Code.RELEASE_NODE,
         host.name() + " " + what,
-        Next.words("name a control plane that runs this version, or leave out --from-node"));
+        Next.words("name a control plane that runs this version, or omit --from-node"));
   }
 }

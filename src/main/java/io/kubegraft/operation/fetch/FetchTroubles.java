@@ -42,7 +42,7 @@ public record FetchTroubles(Next again, Optional<Next> official) {
     kinds.forEach((code, problems) -> {
       List<String> lines = new ArrayList<>(problems.stream().map(Problem::what).toList());
       if (code == Code.RELEASE_SITE && gone.size() > 1) {
-        lines.add(Names.count(gone.size() - 1, "other file") + " did not come either");
+        lines.add(Names.count(gone.size() - 1, "other file") + " could not be downloaded either");
       }
       told.add(
           new Problem(
@@ -57,18 +57,18 @@ public record FetchTroubles(Next again, Optional<Next> official) {
           site(
               address
                   + proxy
-                      .map(name -> ", through the proxy " + name + " of the environment")
+                      .map(name -> ", through the proxy " + name + " from the environment")
                       .orElse("")
                   + ": "
                   + reason(why),
-              look(address).then(again.as("when it answers")));
+              look(address).then(again.as("when it responds")));
       case Trouble.Status(URI address, int status) -> status(address, status);
       case Trouble.Astray(URI address, String to) ->
           site(
               address
-                  + " leads to `"
+                  + " redirects to `"
                   + withoutLogin(Columns.clean(to))
-                  + "`. kubegraft follows only to http and https, and never from https to http",
+                  + "`. kubegraft follows redirects only to http and https, and never from https to http",
               look(address).then(elsewhere()));
       case Trouble.Nonsense(URI address, String found) ->
           site(
@@ -86,26 +86,26 @@ public record FetchTroubles(Next again, Optional<Next> official) {
           new Problem(
               Code.RELEASE_CHECKSUM,
               address
-                  + " is not what was published, so it was deleted:\n  published sha256 "
+                  + " does not match the published checksum, so it was deleted:\n  published sha256 "
                   + published
                   + "\n  fetched   sha256 "
                   + found,
-              again.as("fetches it once more").then(official.orElse(Next.none())));
+              again.as("downloads it again").then(official.orElse(Next.none())));
       case Trouble.Unwritten(Path file, IOException why) ->
           folder(
               file + " can't be written: " + PlainWords.of(why),
               Next.here("ls -ld " + Shell.word(folderOf(file)))
-                  .then(again.as("when it can be written to")));
+                  .then(again.as("when it is writable")));
       case Trouble.Busy(Path file) ->
           folder(
               file + " is being fetched by another kubegraft",
-              again.as("when the other one has ended"));
+              again.as("when the other one has finished"));
       case Trouble.NoRoom(Path folder, long needed, long free) ->
           folder(
               "%s has %s of free space, but %s are needed. Nothing was fetched"
                   .formatted(folder, Sizes.inWords(free), Sizes.inWords(needed)),
               Next.here("df -h " + Shell.word(folder.toString()))
-                  .as("free space there, or name another folder")
+                  .as("free space there, or choose another directory")
                   .then(again));
       case Trouble.BadProxy(String variable) ->
           site(
@@ -113,7 +113,7 @@ public record FetchTroubles(Next again, Optional<Next> official) {
               Next.here("export " + variable + "=http://proxy.example.org:3128").then(again));
       case Trouble.NoAuthorities(String file) ->
           site(
-              "SSL_CERT_FILE names " + file + ", which has no certificates that can be read",
+              "SSL_CERT_FILE names " + file + ", which has no readable certificates",
               Next.here("openssl x509 -noout -subject -in " + Shell.word(file)).then(again));
     };
   }
@@ -138,19 +138,19 @@ public record FetchTroubles(Next again, Optional<Next> official) {
 
   /// Some of the answer may have come.
   private static String reason(IOException why) {
-    return PlainWords.of(why).replace(" before an answer came", "");
+    return PlainWords.of(why).replace(" before a response arrived", "");
   }
 
   private Problem status(URI address, int status) {
     return switch (status) {
       case LOGIN ->
           site(
-              address + ": the site wants another login (HTTP status 401)",
-              Next.words("give it with the mirror's address, as in https://USER:PASSWORD@HOST")
+              address + ": the site requires other credentials (HTTP status 401)",
+              Next.words("put them in the mirror's URL, as in https://USER:PASSWORD@HOST")
                   .then(again));
       case PROXY_LOGIN ->
           site(
-              address + ": the proxy wants another login (HTTP status 407)",
+              address + ": the proxy requires other credentials (HTTP status 407)",
               Next.here("export HTTPS_PROXY=http://USER:PASSWORD@HOST:PORT").then(again));
       default ->
           site(
@@ -160,11 +160,11 @@ public record FetchTroubles(Next again, Optional<Next> official) {
   }
 
   private Next elsewhere() {
-    return official.orElse(again.as("continues where it stopped"));
+    return official.orElse(again.as("resumes the download"));
   }
 
   private static Next look(URI address) {
-    return Next.here("curl -fLI " + Shell.word(address.toString())).as("shows what answers there");
+    return Next.here("curl -fLI " + Shell.word(address.toString())).as("shows the response");
   }
 
   private static Problem site(String what, Next next) {

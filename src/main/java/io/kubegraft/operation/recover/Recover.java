@@ -45,7 +45,7 @@ public record Recover(Optional<BackupFit> backup, Optional<BackupKey> backupKey,
 
   @Override
   public List<String> preface(LostCluster.Judged found) {
-    List<String> lines = new ArrayList<>(List.of("What is left of the cluster:"));
+    List<String> lines = new ArrayList<>(List.of("What survives of the cluster:"));
     found.recovery().found().forEach(line -> lines.add("  " + line));
     lines.add("");
     return lines;
@@ -56,9 +56,9 @@ public record Recover(Optional<BackupFit> backup, Optional<BackupKey> backupKey,
     String home = found.recovery().home().orElseThrow();
     return new Confirmation.Name(
         home,
-        "the host on which etcd will live",
-        "etcd would live on " + home,
-        "if the plan is what you want, and the lost hosts are off for good");
+        "the host that will run etcd",
+        "etcd would run on " + home,
+        "if the plan is what you want, and the lost hosts are permanently off");
   }
 
   @Override

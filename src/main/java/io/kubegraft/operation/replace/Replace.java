@@ -47,7 +47,7 @@ public record Replace(RemovalRequest old, String newcomer, Scope.Accepted accept
     return switch (outcome(spec, found)) {
       case ReplacementOrder.Decided(Plan plan) -> plan;
       case ReplacementOrder.Question _ ->
-          throw new IllegalArgumentException("the new host was not looked at");
+          throw new IllegalArgumentException("the new host was not inspected");
     };
   }
 

@@ -40,7 +40,7 @@ public record Stage<F>(ClusterOperation<F> whole, Next real) implements ClusterO
 
   @Override
   public Next then(Plan plan) {
-    return real.as("when you are ready: it looks again, and does the rest");
+    return real.as("when you are ready: it checks again, and does the rest");
   }
 
   @Override

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The releases of an upgrade without `--programs`: what its way needs is downloaded, once.
+/// The releases of an upgrade without `--artifacts`: what its way needs is downloaded, once.
 public record ReleaseCache(Downloads downloads) {
   /// `$XDG_CACHE_HOME/kubegraft/releases`, or the same in `~/.cache`.
   public static Path folder(Map<String, String> environment) {
@@ -43,8 +43,8 @@ public record ReleaseCache(Downloads downloads) {
         .map(path -> Path.of(path, "kubegraft", "releases"))
         .orElseThrow(() ->
             new InputException(
-                "there is no folder for releases: neither XDG_CACHE_HOME nor HOME is set",
-                Next.here("export XDG_CACHE_HOME=/some/folder").thenApply()));
+                "there is no cache directory for releases: neither XDG_CACHE_HOME nor HOME is set",
+                Next.here("export XDG_CACHE_HOME=/some/directory").thenApply()));
   }
 
   /// A minor version means its newest release, not the one that was downloaded last month.
@@ -125,7 +125,7 @@ public record ReleaseCache(Downloads downloads) {
         Next.all(problems.stream().map(Problem::next))
             .then(Next.all(missing.distinct().map(CompanionAction::keep)))
             .then(
-                Next.applyWith("--programs FOLDER")
-                    .as("downloads nothing; kubegraft fetch fills FOLDER on any machine")));
+                Next.applyWith("--artifacts DIR")
+                    .as("downloads nothing; kubegraft fetch fills DIR on any machine")));
   }
 }

@@ -67,7 +67,7 @@ public final class UpgradeCluster implements ClusterOperation<UpgradeFindings> {
             Patience.USUAL,
             new FetchTroubles(Next.apply(), Optional.empty()),
             Next.edit(
-                "the inventory", "mend dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
+                "the inventory", "fix dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
   }
 
   @Override

@@ -79,7 +79,7 @@ public final class Verifying {
       throw new RefusedException(
           Code.TRIAL,
           (hosts.isEmpty() ? "the inventory has" : Many.names(Names.sorted(hosts)) + ":")
-              + " no node of this cluster; there is nothing to try",
+              + " no node of this cluster; there is nothing to test",
           Next.kubegraft("status").as("shows the nodes"));
     }
     Set<String> nodes = asked.stream().map(Node::name).collect(Collectors.toSet());
@@ -89,7 +89,7 @@ public final class Verifying {
             .map(HostSpec::name)
             .toList();
     if (!others.isEmpty()) {
-      System.err.println("Note: not tried, since they are no nodes: " + Many.names(others));
+      System.err.println("Note: not tested, because they are not nodes: " + Many.names(others));
     }
   }
 
@@ -130,7 +130,7 @@ public final class Verifying {
                 sibling,
                 done -> {
                   if (parties.size() > TOLD && done % TOLD < TrialGroups.LARGEST) {
-                    System.err.println(done + " of " + parties.size() + " nodes are tried");
+                    System.err.println(done + " of " + parties.size() + " nodes are tested");
                   }
                 })));
   }

@@ -75,7 +75,7 @@ public final class BackupPlan {
       return Plan.refused(
           new Refusal(
               Code.BACKUP,
-              "a backup needs etcd's quorum, and a healthy member on a host of the inventory that can be logged in to; etcd is "
+              "a backup needs etcd quorum, and a healthy member on a reachable inventory host; etcd is "
                   + state.etcd().health().inWords(),
               Next.kubegraft("status --deep")));
     }
@@ -102,7 +102,8 @@ public final class BackupPlan {
                 series(name, found.clusterId().split("-")[0]),
                 Optional.empty(),
                 keep.filter(_ -> found.unreached().isEmpty())),
-            "it counts only if the restored snapshot has the data of " + witness.name(),
+            "the backup is valid only if the restored snapshot matches the data of "
+                + witness.name(),
             List.of());
     List<LeftOut> leftOut =
         found.unreached().entrySet().stream()
@@ -110,7 +111,7 @@ public final class BackupPlan {
                 new LeftOut(
                     host.getKey(),
                     host.getValue().code(),
-                    "its keys and settings are not in the backup"
+                    "its keys and configuration are not in the backup"
                         + keep.map(_ -> ", so no older one is deleted").orElse("")
                         + ": "
                         + host.getValue().what(),
@@ -121,7 +122,7 @@ public final class BackupPlan {
     return found.nearsQuota()
         ? plan.with(
             new Note(
-                "etcd nears its quota or has reached it, and a member's database can grow while its snapshot is read",
+                "etcd is near or at its quota, and a member's database can grow while its snapshot is read",
                 List.of(),
                 SickMembers.DEFRAG))
         : plan;
@@ -134,7 +135,7 @@ public final class BackupPlan {
             server -> server.flags().getOrDefault("etcd-servers-overrides", List.of()).stream())
         .map(value ->
             new Note(
-                "what the API servers keep in another etcd is not in the backup: "
+                "what the API servers store in another etcd is not in the backup: "
                     + Reported.line(value)))
         .toList();
   }
@@ -151,6 +152,6 @@ public final class BackupPlan {
                 Code.BACKUP,
                 "a backup needs %s in %s on this machine, and %s are free. No older one is deleted to make room"
                     .formatted(Sizes.inWords(bytes), folder, Sizes.inWords(room)),
-                Next.words("free space there, or name another folder with --into")));
+                Next.words("free space there, or choose another directory with --into")));
   }
 }

@@ -39,18 +39,18 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
         refusals.add(
             new Refusal(
                 Code.RESTORE,
-                "a restore needs every control plane and every member of etcd; "
+                "a restore needs every control plane and every etcd member; "
                     + Problem.on(host, why.what()),
                 why.next()
                     .then(
                         Next.kubegraft("remove " + host + " --offline")
-                            .as("if it is dead, and the API answers"))
+                            .as("if it is dead, and the API responds"))
                     .then(
                         Next.edit(
                             "the inventory", "delete " + host + ", if it is dead and stays off"))
                     .then(
                         Next.kubegraft("recover --backup " + Shell.word(wanted.backup().file()))
-                            .as("if etcd's quorum is lost for good")))));
+                            .as("if etcd quorum is permanently lost")))));
     if (refusals.isEmpty()
         && (found.members().read().isEmpty() || found.planes().read().isEmpty())) {
       refusals.add(
@@ -58,7 +58,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
               Code.RESTORE,
               "no host of the inventory has "
                   + (found.planes().read().isEmpty() ? "a control plane" : "etcd set up"),
-              Next.words("see \"After a total loss\" in docs/backups.md")));
+              Next.words("see \"After a total loss\" in docs/guides/backups.md")));
     }
     List<String> expired =
         found.hosts().expired(use -> use.isVital() && use != CertificateUse.KUBELET_CLIENT);
@@ -66,7 +66,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
       refusals.add(
           new Refusal(
               Code.CERTIFICATES_EXPIRED,
-              "certificates have expired, so what is stopped would not start again"
+              "certificates have expired, so stopped components would not start again"
                   + Many.lines(expired),
               Next.kubegraft("certs renew").thenApply()));
     }
@@ -80,9 +80,10 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
       refusals.add(
           new Refusal(
               Code.RESTORE,
-              "etcd has a leader, but does not list its keys, so the present can neither be compared nor saved",
+              "etcd has a leader, but does not list its keys, so the current state can be neither"
+                  + " compared nor backed up",
               Next.kubegraft("status")
-                  .then(Next.applyWith("--no-undo").as("goes on without that"))));
+                  .then(Next.applyWith("--no-undo").as("continues without that"))));
     }
     members.forEach((host, member) ->
         SickMembers.unmounted(host, member).or(() -> unfit(host, member)).ifPresent(refusals::add));
@@ -93,7 +94,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
           if (servers > found.planes().read().size()) {
             refusals.add(
                 unknown(
-                    "%d API servers run (%s), and the inventory has %d control planes"
+                    "%d API servers are running (%s), and the inventory has %d control planes"
                         .formatted(
                             servers,
                             Many.names(present.stored().names("masterleases")),
@@ -110,9 +111,9 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
                           Code.ROTATION,
                           "the "
                               + key.inWords()
-                              + " is being rotated, and the cluster would forget how far that is",
+                              + " is being rotated, and the cluster would lose the rotation's state",
                           Next.kubegraft("status")
-                              .as("shows how to end the rotation")
+                              .as("shows how to finish the rotation")
                               .then(
                                   Next.applyWith("--accept-rotated " + key.id())
                                       .as("if the restore can't wait")))));
@@ -128,7 +129,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
     return new Refusal(
         Code.RESTORE,
         what,
-        Next.edit("the inventory", "list all control planes and members of etcd")
+        Next.edit("the inventory", "list all control planes and etcd members")
             .then(Next.kubegraft("status").as("shows how to remove one that is dead")));
   }
 
@@ -138,16 +139,16 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
           new Refusal(
               Code.NOT_SUPPORTED,
               host + ": etcd " + member.foreign().get(),
-              Next.words("see \"Without kubegraft\" in docs/backups.md")));
+              Next.words("see \"Restore without kubegraft\" in docs/guides/backups.md")));
     }
     if (!member.bumps()) {
       return Optional.of(
           new Refusal(
               Code.RESTORE,
               host
-                  + ": no etcdutl there can raise the revision, and without that clients would miss what has changed",
+                  + ": no etcdutl there can bump the revision, and without that, watchers would miss the changes",
               Next.words(
-                  "put the etcdutl of etcd's minor version, 3.5.10 or newer, into /usr/local/bin on "
+                  "install etcdutl of the same minor version as etcd, 3.5.10 or newer, in /usr/local/bin on "
                       + host)));
     }
     long needed = MemberData.roomFor(wanted.backup().snapshotBytes());
@@ -155,7 +156,7 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
       return Optional.of(
           new Refusal(
               Code.RESTORE,
-              "%s: the restored data need %s beside those of today, and %s are free"
+              "%s: the restored data needs %s in addition to the current data, and %s are free"
                   .formatted(host, Sizes.inWords(needed), Sizes.inWords(member.freeBytes())),
               Next.on(host, "df -h; du -sh /var/lib/etcd* /var/backups/*").thenApply()));
     }

@@ -148,7 +148,7 @@ public final class RestorePlan {
                 .add(
                     host,
                     new BackupAction.End(),
-                    "afterwards the same command would restore anew",
+                    "from then on, the same command starts a new restore",
                     restarted));
     List<LeftOut> leftOut =
         found.hosts().unread().entrySet().stream()
@@ -236,7 +236,7 @@ public final class RestorePlan {
                   host,
                   new BackupAction.Send(
                       backup.file(), backup.manifest().id(), backup.snapshotBytes()),
-                  "all members begin with the same data",
+                  "all members start with the same data",
                   List.of());
       List<String> kept =
           serving
@@ -250,7 +250,7 @@ public final class RestorePlan {
               .add(
                   host,
                   new BackupAction.Stage(mark, bump(), kept),
-                  "clients that have read newer data are told to read anew",
+                  "watchers that have seen newer data are forced to relist",
                   List.of(sent)));
     }
     return undo()
@@ -270,7 +270,7 @@ public final class RestorePlan {
                             undo.series(),
                             Optional.of(wanted.stamp()),
                             Optional.empty()),
-                        "restoring that file undoes this restore; --no-undo goes without it",
+                        "restoring that file undoes this restore; --no-undo skips it",
                         staged)))
         .orElse(staged);
   }
@@ -285,7 +285,7 @@ public final class RestorePlan {
                         host,
                         new BackupAction.Stop(wanted.backup().file()),
                         new Restarts(List.of(Restarts.KUBELET, Restarts.CONTROL_PLANE), host),
-                        "they remember what etcd will no longer know. The API is away from here on",
+                        "their caches hold data that etcd will no longer have. The API is unavailable from here on",
                         after))
             .toList();
     // Before any swap: afterwards nothing tells which pods are newer. And on all nodes before any
@@ -304,7 +304,7 @@ public final class RestorePlan {
                       .add(
                           host,
                           new BackupAction.StopPods(RestoredPods.uids(own, unchanged)),
-                          "after the restore the kubelet would give them one second",
+                          "after the restore, the kubelet would give them only one second to stop",
                           stopped)));
     }
     return members.keySet().stream()
@@ -358,14 +358,14 @@ public final class RestorePlan {
                     .add(
                         host,
                         new BackupAction.Settle(members.size(), mark.revision(), locks),
-                        "a snapshot has the alarms of its time",
+                        "a snapshot includes the alarms that were active when it was taken",
                         started))
             .toList();
     return planes().stream()
         .map(host ->
             steps
                 .in(Phase.RESTORE_START)
-                .add(host, new BackupAction.Serve(false), "etcd serves by then", settled))
+                .add(host, new BackupAction.Serve(false), "etcd is serving by then", settled))
         .toList();
   }
 
@@ -399,7 +399,7 @@ public final class RestorePlan {
                       new Restarts(
                           worker ? List.of(Restarts.KUBELET, "kube-proxy") : List.of("kube-proxy"),
                           host),
-                      "else pods and rules stay that the API no longer knows",
+                      "otherwise pods and rules remain that the API no longer has",
                       serving));
         });
     // Separate steps: a wait must not take the place of a kubelet that is still stopped.
@@ -414,7 +414,7 @@ public final class RestorePlan {
                     .add(
                         host,
                         new BackupAction.AwaitPods(node, planes().getFirst(), replaced),
-                        "the cluster is not back while DNS or the pod network is down",
+                        "the restore is not complete while DNS or the pod network is down",
                         List.of(StepList.of(own, host)))));
     return all;
   }
@@ -423,7 +423,7 @@ public final class RestorePlan {
     if (begun.isPresent()) {
       return List.of(
           new Note(
-              "this continues the restore that began at %s. What was written since its members started stays"
+              "this resumes the restore that started at %s. Anything written since its members started is kept"
                   .formatted(begun.get().token().replace("restored-", ""))));
     }
     BackupManifest manifest = wanted.backup().manifest();
@@ -431,7 +431,7 @@ public final class RestorePlan {
         new ArrayList<>(
             List.of(
                 new Note(
-                    "the cluster %s goes back to %s"
+                    "cluster %s is restored to %s"
                         .formatted(manifest.cluster(), manifest.taken()))));
     notes.addAll(
         difference()
@@ -439,7 +439,8 @@ public final class RestorePlan {
             .orElse(
                 List.of(
                     new Note(
-                        "etcd does not serve, so the present can neither be compared nor saved in a backup; the members' data are only moved aside. The members will be those on "
+                        "etcd is not serving, so the current state can be neither compared nor backed up; the"
+                            + " members' data is only moved aside. The members will be those on "
                             + Many.names(members.keySet())
                             + ": any other must stay off"))));
     Set<String> then = new TreeSet<>(wanted.backup().stored().names("nodes"));
@@ -460,17 +461,20 @@ public final class RestorePlan {
     named(
             then,
             node -> !now.contains(node) && !running.contains(node),
-            "these nodes have gone since, or are not reached. They return and become NotReady; `kubegraft remove NAME --offline` removes one again")
+            "these nodes were removed after the backup, or are unreachable. They reappear and"
+                + " become NotReady; `kubegraft remove NAME --offline` removes one again")
         .ifPresent(notes::add);
     named(
             now,
             node -> !running.contains(node),
-            "the kubelets of these nodes are stopped or not reached. Reboot those that run, afterwards")
+            "the kubelets of these nodes are stopped or unreachable. Afterwards, reboot those"
+                + " that are running")
         .ifPresent(notes::add);
     named(
             now,
             node -> found.present().isEmpty() && !then.contains(node),
-            "these nodes have joined since. They register again, without the labels and taints that they were given later, and may get other addresses for pods: reboot them afterwards")
+            "these nodes joined after the backup. They register again, without the labels and"
+                + " taints that were added later, and may get another pod CIDR: reboot them afterwards")
         .ifPresent(notes::add);
     if (found.revision() < manifest.revision()) {
       notes.add(BackupFit.REVISION_UNKNOWN);
@@ -478,7 +482,8 @@ public final class RestorePlan {
     notes.addAll(wanted.fit().notes(found.planes().read().values()));
     notes.add(
         new Note(
-            "the pod network, operators and other pods that watch the API are told to read anew, and are not restarted. Restart those that keep a state of their own"));
+            "the pod network, operators and other pods that watch the API are forced to relist,"
+                + " and are not restarted. Restart those that keep their own state"));
     return notes;
   }
 

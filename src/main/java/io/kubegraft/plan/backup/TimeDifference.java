@@ -55,7 +55,9 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
                 new Impact(
                     Impact.Kind.VOLUME,
                     StoredKeys.name(key),
-                    "these VolumeAttachments vanish or return, but their disks stay where they are: a pod whose disk has moved does not start until you detach it in the storage system. Save `kubectl get volumeattachments` first")));
+                    "these VolumeAttachments are deleted or recreated, but their disks stay attached"
+                        + " where they are: a pod whose disk has moved does not start until you detach it in"
+                        + " the storage system. Save `kubectl get volumeattachments` first")));
     then.of("cronjobs").stream()
         .filter(key ->
             now.all().containsKey(key) && !Objects.equals(then.all().get(key), now.all().get(key)))
@@ -64,7 +66,8 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
                 new Impact(
                     Impact.Kind.CRON_JOB,
                     StoredKeys.name(key),
-                    "these CronJobs have run or changed since, and will run again at once unless their startingDeadlineSeconds has passed")));
+                    "these CronJobs ran or changed after the backup, and will run again immediately"
+                        + " unless their startingDeadlineSeconds has passed")));
     return impacts;
   }
 
@@ -76,25 +79,28 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
     notes.add(listed("return", then, returns));
     notes.add(
         listed(
-            "go back to an earlier content",
+            "revert to earlier content",
             then,
             returns.negate().and(key -> !Objects.equals(then.all().get(key), now.all().get(key)))));
     if (now.of("persistentvolumes").stream().anyMatch(vanishes)
         || then.of("persistentvolumes").stream().anyMatch(returns)) {
       notes.add(
           new Note(
-              "the data in volumes do not go back: a PersistentVolume that vanishes stays in its storage system, and one that returns may have been deleted there"));
+              "data in volumes is not restored: a deleted PersistentVolume stays in its storage"
+                  + " system, and a recreated one may have been deleted there"));
     }
     if (!newNodes().isEmpty()) {
       notes.add(
           new Note(
-              "these nodes have joined since. They stay, with their labels and taints, and their pods are stopped: "
+              "these nodes joined after the backup. They are kept, with their labels and taints,"
+                  + " and their pods are stopped: "
                   + Many.names(newNodes().stream().map(StoredKeys::name).toList())));
     }
     if (!goneNodes().isEmpty()) {
       notes.add(
           new Note(
-              "these nodes were deleted since, and stay deleted, because a newer node may have their pod range: "
+              "these nodes were deleted after the backup, and stay deleted, because a newer node"
+                  + " may have their pod CIDR: "
                   + Many.names(goneNodes().stream().map(StoredKeys::name).toList())));
     }
     return notes;

@@ -40,11 +40,11 @@ final class CertificateRestarts {
     if (restarts.contains(Disruption.Restarts.API_SERVER) && state.api().servers().size() == 1) {
       return Optional.of(
           new Note(
-              "there is only one API server: the API is away for some seconds while it restarts"));
+              "there is only one API server: the API is unavailable for a few seconds while it restarts"));
     }
     return Optional.of(
             new Note(
-                "etcd has no member to spare: the API is away for some seconds while one restarts"))
+                "etcd has no member to spare: the API is unavailable for a few seconds while one restarts"))
         .filter(
             _ -> restarts.contains(Disruption.Restarts.ETCD) && state.etcd().voters().size() < 3);
   }

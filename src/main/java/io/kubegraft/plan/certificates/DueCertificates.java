@@ -93,14 +93,14 @@ final class DueCertificates {
                         .map(host -> host + ": " + found.of(host).wrongClock().orElseThrow())
                         .toList()),
             (wrong.size() == core.size()
-                    ? Next.here("date -u").as("must be right, too")
+                    ? Next.here("date -u").as("must be correct, too")
                     : Next.none())
                 .then(Next.all(wrong.stream().limit(Many.LINES).map(DueCertificates::clockOf)))
                 .thenApply()));
   }
 
   private static Next clockOf(String host) {
-    return Next.on(host, "timedatectl").as("shows its time, and whether NTP sets it");
+    return Next.on(host, "timedatectl").as("shows its time, and whether NTP is active");
   }
 
   /// What is to be renewed on a host; nothing if the host is left out. Asked once for each.
@@ -112,7 +112,7 @@ final class DueCertificates {
                 host,
                 Code.CERTIFICATE_RENEWAL,
                 path + " is missing or has no certificate, so there is nothing to renew it from",
-                Next.on(host, "ls -l " + Shell.word(path) + "*").as("put a copy of it back")));
+                Next.on(host, "ls -l " + Shell.word(path) + "*").as("restore a copy of it")));
     if (has.wrongClock().isPresent()) {
       leaveOut(host, Code.CERTIFICATE_CLOCK, has.wrongClock().orElseThrow(), clockOf(host));
       return List.of();
@@ -160,7 +160,7 @@ final class DueCertificates {
           new LeftOut(
               host,
               Code.CERTIFICATE_RENEWAL,
-              "it has no openssl to make keys with",
+              "it has no openssl to generate keys with",
               Next.words("install openssl on " + host)));
     }
     return Optional.of(has.freeKb())
@@ -182,7 +182,7 @@ final class DueCertificates {
                   .formatted(it.path(), host, HostCertificate.time(it.ends())),
               List.of(),
               Next.on(host, "cp /etc/kubernetes/admin.conf " + Shell.word(it.path()))
-                  .as("afterwards, if that file has nothing else")));
+                  .as("afterwards, if that file contains nothing else")));
       return Optional.empty();
     }
     if (it.use() == CertificateUse.KUBELET_SERVING && it.rotates()) {
@@ -197,7 +197,7 @@ final class DueCertificates {
       return cannot(
           host,
           it,
-          "no CA on this host has signed it",
+          "no CA on this host signed it",
           Next.words("have it renewed where it was issued"));
     }
     if (!it.hasKey()) {
@@ -206,8 +206,7 @@ final class DueCertificates {
           Code.CERTIFICATE_RENEWAL,
           "%s does not have the key of %s, so nothing shows that this certificate is the host's own"
               .formatted(it.keyPath(), it.path()),
-          Next.on(host, "ls -l " + Shell.word(it.keyPath()) + "*")
-              .as("put the key back that belongs to it"));
+          Next.on(host, "ls -l " + Shell.word(it.keyPath()) + "*").as("restore the matching key"));
       return Optional.empty();
     }
     Optional<String> shared = found.of(host).sharesKey(it);
@@ -239,8 +238,8 @@ final class DueCertificates {
           : cannot(
               host,
               it,
-              "no host that answers has the key of its CA",
-              Next.applyWith("--requests requests").as("writes requests for that CA"));
+              "no reachable host has the key of its CA",
+              Next.applyWith("--csr-dir csrs").as("writes signing requests for that CA"));
     }
     noteLater(it, ca.get());
     return Optional.of(new Item(it.use(), it.path(), signer, wanted.daysOf(it, now)));
@@ -252,7 +251,7 @@ final class DueCertificates {
         wanted.extension().isEmpty()
             ? EXTEND
             : Next.words(
-                "have it signed anew where it was issued, and put that in this file on one host");
+                "have it reissued by its issuer, and put the result in this file on one host");
     if (core.contains(host)) {
       refuse(new Refusal(Code.CERTIFICATE_RENEWAL, all, next));
     } else {
@@ -287,9 +286,9 @@ final class DueCertificates {
       leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,
-          "%s.crt can't take the place of %s: %s"
+          "%s.crt can't replace %s: %s"
               .formatted(file, it.path(), answer.get().objection().orElseThrow()),
-          Next.words("have " + file + ".csr signed, with its names and uses"));
+          Next.words("have " + file + ".csr signed, with its SANs and key usages"));
     }
     if (has.original(it).equals(it)) {
       requests
@@ -322,7 +321,7 @@ final class DueCertificates {
       leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,
-          "%s ends %s and can't be renewed: %s"
+          "%s expires %s and can't be renewed: %s"
               .formatted(it.path(), HostCertificate.time(it.stops()), why),
           next);
     } else {
@@ -336,25 +335,28 @@ final class DueCertificates {
     if (RenewalRequest.isOfKubespraysEtcd(it)) {
       notes.add(
           new Note(
-              "Kubespray's next run makes etcd's certificates anew. With force_etcd_cert_refresh=false it may bring the old ones back, from the first etcd host"));
+              "Kubespray's next run reissues etcd's certificates. With"
+                  + " force_etcd_cert_refresh=false it may restore the old ones from the first etcd host"));
     } else if (ca.ends() < now + wanted.daysOf(it, now) * HostCertificate.DAY) {
       noteEnd(ca);
     }
     if (it.path().matches("/etc/(calico|cilium)/.*")) {
       notes.add(
           new Note(
-              "the pod network reads its certificate for etcd only at its start. Restart its pods afterwards, before the old one ends"));
+              "the pod network reads its etcd client certificate only at startup. Restart its pods"
+                  + " afterwards, before the old one expires"));
     }
     if (it.use() == CertificateUse.APISERVER_KUBELET_CLIENT) {
       notes.add(
           new Note(
-              "within five minutes each API server closes its connections to kubelets once: a kubectl exec, logs or port-forward that runs then must be started again"));
+              "within five minutes each API server closes its connections to kubelets once: restart"
+                  + " any kubectl exec, logs or port-forward that is interrupted"));
     }
     if (it.use() == CertificateUse.ADMIN) {
       notes.add(
           new Note(
-              "copies of admin.conf on other machines, such as Kubespray's artifacts/admin.conf, keep"
-                  + " their old date. Copy them anew afterwards"));
+              "copies of admin.conf on other machines, such as Kubespray's artifacts/admin.conf,"
+                  + " keep their old expiry date. Copy them again afterwards"));
     }
   }
 
@@ -362,7 +364,7 @@ final class DueCertificates {
     if (!extended.contains(ca.publicKey())) {
       notes.add(
           new Note(
-              "the CA %s ends %s. What it has signed stops working then, whatever its own date"
+              "the CA %s expires %s. Every certificate that it signed stops working then, whatever its own expiry date"
                   .formatted(ca.name(), HostCertificate.time(ca.ends())),
               List.of(),
               EXTEND));
@@ -377,7 +379,7 @@ final class DueCertificates {
               && items.stream().anyMatch(item -> item.path().equals(path))) {
             notes.add(
                 new Note(
-                    "the static pod %s on %s has %s as it was at its start. Restart it afterwards"
+                    "static pod %s on %s read %s at startup. Restart it afterwards"
                         .formatted(pod, host, path)));
           }
         });
@@ -397,7 +399,7 @@ final class DueCertificates {
     List<HostCertificate> old =
         found.of(host).all().stream().filter(it -> paths.contains(it.path())).toList();
     if (old.stream().anyMatch(it -> it.replaces().isPresent())) {
-      return "an earlier run has not finished this";
+      return "an earlier run did not finish this";
     }
     return old.stream()
         .min(Comparator.comparingLong(HostCertificate::stops))
@@ -406,7 +408,7 @@ final class DueCertificates {
                 ? "not valid before " + HostCertificate.time(first.begins())
                 : (first.isValid(now) ? "valid until " : "expired ")
                     + HostCertificate.time(first.stops()))
-        .orElse("it has failed for an expired certificate");
+        .orElse("it failed because of an expired certificate");
   }
 
   void refuse(Refusal refusal) {
@@ -436,7 +438,8 @@ final class DueCertificates {
     if (!requests.isEmpty()) {
       notes.add(
           new Note(
-              "these are not renewed yet. Have each NAME.csr signed with its names and uses, put the certificate beside it as NAME.crt, and run the same command again"));
+              "these are not renewed yet. Have each NAME.csr signed with its SANs and key usages,"
+                  + " save the certificate next to it as NAME.crt, and run the same command again"));
     }
     return new Plan(
         steps.all(), List.of(), leftOut, List.copyOf(notes), spec.withJumps(steps.hosts()));

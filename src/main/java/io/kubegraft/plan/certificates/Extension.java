@@ -89,7 +89,7 @@ public final class Extension {
                 .add(
                     action.ca().host(),
                     action,
-                    "it ends " + HostCertificate.time(ca.ends()),
+                    "it expires " + HostCertificate.time(ca.ends()),
                     List.copyOf(signed))));
     if (extend.isPresent() || ca.isValid(survey.now())) {
       due.extended(ca.publicKey());
@@ -115,11 +115,10 @@ public final class Extension {
                             days)))
             .findFirst();
     String why =
-        "%s ends %s, and can't be extended: no host has its key, or another CA has signed it"
+        "%s expires %s, and can't be extended: no host has its key, or another CA signed it"
             .formatted(ca.path(), HostCertificate.time(ca.ends()));
     Next next =
-        Next.words(
-            "have it signed anew where it was issued, and put that in this file on one host");
+        Next.words("have it reissued by its issuer, and put the result in this file on one host");
     if (extend.isEmpty() && due.isUrgent(ca)) {
       due.leaveOut(
           survey.controlPlanes().stream().findFirst().orElse(survey.hosts().firstKey()),
@@ -172,7 +171,7 @@ public final class Extension {
                 host,
                 new CertificateAction.Rescue(some, files(host, some), readers),
                 readers.disruption(host),
-                "nothing that an expired CA has signed is accepted",
+                "nothing signed by an expired CA is accepted",
                 Stream.concat(signed.stream(), after.stream()).toList()));
   }
 
@@ -198,7 +197,7 @@ public final class Extension {
                       new TrustAction.Spread(
                           some, files(host, some), readers, List.of(coordinator), core),
                       readers.disruption(host),
-                      "they read the CA only at a start",
+                      "they read the CA only at startup",
                       last);
           last = core ? List.of(step) : last;
           workers.addAll(core ? List.of() : List.of(step));
@@ -237,8 +236,9 @@ public final class Extension {
               cas.entrySet().stream().anyMatch(it -> isShorter(place, it.getKey(), it.getValue())));
       due.note(
           new Note(
-              "kubeconfigs elsewhere, and other clients of the API and of etcd, work until the end of the CA's certificate that they have. Give them the new one before that"
-                  + (others.isEmpty() ? "" : ", also these: " + Many.names(others))));
+              "kubeconfigs elsewhere, and other API and etcd clients, work until their copy of the"
+                  + " CA certificate expires. Give them the new one before then"
+                  + (others.isEmpty() ? "" : ", including these: " + Many.names(others))));
     }
     return Stream.concat(last.stream(), workers.stream()).toList();
   }

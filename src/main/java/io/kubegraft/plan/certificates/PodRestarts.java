@@ -36,8 +36,8 @@ final class PodRestarts {
             ? Disruption.none()
             : new Disruption.Evicts(PodInfo.workloads(pods.evictable()), "their nodes"),
         action.rootCa().isEmpty()
-            ? "some programs read their token only once"
-            : "most programs read the CA only once",
+            ? "some applications read their token only at startup"
+            : "most applications read the CA only at startup",
         after);
   }
 
@@ -55,7 +55,7 @@ final class PodRestarts {
     if (!pods.left().isEmpty()) {
       notes.add(
           new Note(
-              "these pods ask the API and are not evicted: they or the other pods of their workload are not ready, a Job or an operator has made them, their strategy is OnDelete, they serve FUSE volumes, or they have emptyDir volumes (see --delete-emptydir-data). Restart them %s, by their operator or a drain of their node; delete a DaemonSet's pod while its node is drained:"
+              "these pods use the API and are not evicted: they or other pods of their workload are not ready, a Job or an operator owns them, their update strategy is OnDelete, they serve FUSE volumes, or they have emptyDir volumes (see --delete-emptydir-data). Restart them %s, through their operator or by draining their node; delete a DaemonSet's pod while its node is drained:"
                   .formatted(when),
               PodInfo.workloads(pods.left())));
     }
@@ -74,9 +74,9 @@ final class PodRestarts {
         .map(left ->
             new Refusal(
                 Code.ROTATION,
-                "these pods ask the API and have not restarted during the rotation, so they may lose it:"
+                "these pods use the API and have not restarted during the rotation, so they may lose access:"
                     + Many.lines(PodInfo.workloads(left)),
-                Next.words("restart them, by their operator or a drain of their node")
+                Next.words("restart them, through their operator or by draining their node")
                     .thenApply()
                     .then(
                         left.stream().anyMatch(pod -> !pod.scratch().isEmpty())
@@ -85,8 +85,7 @@ final class PodRestarts {
                             : Next.none())
                     .then(
                         Next.applyWith("--accept-old-pods")
-                            .as(
-                                "if they reload the CA and their token, or can do without the API"))));
+                            .as("if they reload the CA and their token, or don't need the API"))));
   }
 
   static Optional<Note> afterAnExpiry(ApiPods pods) {
@@ -95,7 +94,8 @@ final class PodRestarts {
         .filter(left -> !left.isEmpty())
         .map(left ->
             new Note(
-                "no pod ends or starts while the pod network has the expired CA. If it is among these, delete its pods before you go on:",
+                "no pod can start or terminate while the pod network has the expired CA. If it is"
+                    + " among these, delete its pods before you continue:",
                 PodInfo.workloads(left)));
   }
 
@@ -108,7 +108,7 @@ final class PodRestarts {
         .map(held ->
             new Refusal(
                 held.code(),
-                "pods that ask the API must restart, and " + held.what(),
+                "pods that use the API must restart, and " + held.what(),
                 held.next()));
   }
 }

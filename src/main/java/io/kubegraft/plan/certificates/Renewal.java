@@ -106,7 +106,7 @@ public final class Renewal {
       due.refuse(
           new Refusal(
               Code.CERTIFICATES_EXPIRED,
-              "certificates of a control plane or of etcd have expired: that needs another plan",
+              "control plane or etcd certificates have expired: that needs another plan",
               Next.kubegraft("certs renew")));
     }
     // The holder of a lease last: so the lease changes hands only once.
@@ -137,7 +137,7 @@ public final class Renewal {
     if (steps.all().isEmpty() && !due.asks()) {
       due.note(
           new Note(
-              "nothing is renewed now. This lists when each certificate ends:",
+              "nothing is renewed now. This lists when each certificate expires:",
               List.of(),
               Next.kubegraft("certs")));
     }
@@ -156,8 +156,10 @@ public final class Renewal {
       due.leaveOut(
           host,
           Code.API_NOT_READY,
-          "its API server or its member of etcd is down, so new certificates could not be proven",
-          Next.kubegraft("status"));
+          "its API server or its etcd member is down, so new certificates could not be verified",
+          Next.on(host, "crictl ps -a; journalctl -n 50 -u kubelet -u etcd")
+              .as("shows why; when it is up:")
+              .thenApply());
     } else {
       last = renewing.core(host, items, last);
       ofCore.put(host, items);
@@ -181,8 +183,8 @@ public final class Renewal {
       due.leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,
-          "it is no node of this cluster any more, so its certificates are not renewed",
-          Next.edit("the inventory", "take " + host + " out, or install it anew"));
+          "it is no longer a node of this cluster, so its certificates are not renewed",
+          Next.edit("the inventory", "remove " + host + " from it, or reinstall it"));
       return false;
     }
     int behind =
@@ -193,7 +195,7 @@ public final class Renewal {
       due.leaveOut(
           host,
           Code.CERTIFICATE_RENEWAL,
-          "its kubelet %s is too old to come back to Kubernetes %s"
+          "its kubelet %s is too old to rejoin Kubernetes %s"
               .formatted(has.kubelet(), state.api().version()),
           Next.kubegraft("remove " + host).as("then add it again"));
       return false;
@@ -211,7 +213,7 @@ public final class Renewal {
         survey
             .of(host)
             .of(CertificateUse.APISERVER_LOOPBACK)
-            .map(it -> "the certificate in its memory ends " + HostCertificate.time(it.ends()))
+            .map(it -> "its in-memory certificate expires " + HostCertificate.time(it.ends()))
             .findFirst()
             .orElseThrow();
     if (sick.isPresent()) {
@@ -220,7 +222,7 @@ public final class Renewal {
           Code.API_NOT_READY,
           "its API server must restart, because %s. It is not restarted while %s"
               .formatted(ends, sick.get()),
-          Next.kubegraft("status"));
+          Next.kubegraft("status").as("shows how to fix that; afterwards:").thenApply());
       return;
     }
     last =
@@ -231,7 +233,7 @@ public final class Renewal {
                     host,
                     new CertificateAction.RestartApiServer(),
                     new Restarts(Restarts.API_SERVER, host),
-                    ends + "; it makes a new one only at a start",
+                    ends + "; it generates a new one only at startup",
                     last));
   }
 
@@ -248,7 +250,7 @@ public final class Renewal {
                 "%s can't be added on %s: that host does not have the key of the CA"
                     .formatted(name, host.name()),
                 Next.words(
-                    "have the API servers' certificates issued with this name where the CA is, and put them in place")));
+                    "have your CA issue the API servers' certificates with this name, and install them")));
       } else if (lacks) {
         last =
             List.of(
@@ -284,7 +286,7 @@ public final class Renewal {
                 lacking,
                 List.of(),
                 Optional.empty()),
-            "kubeadm gives these names to every control plane that joins",
+            "kubeadm adds these SANs for every control plane that joins",
             last);
     due.note(
         new Note(
@@ -307,8 +309,7 @@ public final class Renewal {
     if (!others.isEmpty()) {
       due.note(
           new Note(
-              "not in the inventory, so their certificates stay as they are: "
-                  + Many.names(others)));
+              "not in the inventory, so their certificates are unchanged: " + Many.names(others)));
     }
   }
 }

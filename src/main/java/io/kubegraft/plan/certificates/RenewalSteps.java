@@ -53,7 +53,7 @@ record RenewalSteps(DueCertificates due, StepList steps, List<String> through) {
             host,
             new CertificateAction.Renew(batch, through, due.isCore(host)),
             batch.disruption(host),
-            due.why(host, batch) + (batch.restarts().isEmpty() ? "" : "; read only at a start"),
+            due.why(host, batch) + (batch.restarts().isEmpty() ? "" : "; read only at startup"),
             after);
   }
 }

@@ -25,7 +25,7 @@ record RenewalTimers(CertificateSurvey survey, List<String> core, Rotation rotat
         section,
         host -> isConcerned() && (mustSuspend(host) || has(host, HostTrust.TIMER_SUSPENDED)),
         false,
-        "the rotation has suspended it",
+        "the rotation suspended it",
         after);
   }
 

@@ -81,13 +81,12 @@ public final class Revival {
     }
     if (!wanted.names().isEmpty()) {
       due.note(
-          new Note(
-              "names are added when the cluster works: run the same command again afterwards"));
+          new Note("SANs are added once the cluster is up: run the same command again afterwards"));
     }
     if (wanted.extension().isPresent()) {
       due.note(
           new Note(
-              "pods keep the old CA until the same command is run again, when the cluster works"));
+              "pods keep the old CA until you run the same command again, once the cluster is up"));
     }
     return due.plan(spec, steps);
   }
@@ -152,7 +151,7 @@ public final class Revival {
                     : Batch.restarting(
                         found.of(install.host()).node().map(_ -> Batch.KUBELET).stream().toList()),
                 controlPlanes),
-            "by handshakes, requests and leases",
+            "with handshakes, requests and leases",
             Stream.concat(Stream.of(install), after.stream()).toList());
   }
 

@@ -64,7 +64,8 @@ final class RotatingCa implements Rotating {
   public List<String> obstacles() {
     List<String> why = new ArrayList<>();
     if (holders().isEmpty()) {
-      why.add("no control plane and no etcd host has its key: it is replaced where it was issued");
+      why.add(
+          "no control plane or etcd host has its key: an external CA must be replaced by its issuer");
     }
     survey
         .hosts()
@@ -80,15 +81,14 @@ final class RotatingCa implements Rotating {
   private Optional<String> obstacle(String host, HostCertificates has) {
     Optional<HostCertificate> own = has.signing(change.both());
     if (own.filter(ca -> !ca.issuer().equals(Optional.of(ca.publicKey()))).isPresent()) {
-      return Optional.of(
-          "another CA has signed " + own.get().path() + ", and must sign the next one");
+      return Optional.of("another CA signed " + own.get().path() + ", and must sign the next one");
     }
     if (!isEtcds() && has.isControlPlane() && own.isEmpty() && !holders().isEmpty()) {
       return Optional.of("this control plane does not have its key");
     }
     for (HostCertificate it : change.toReplace(has)) {
       if (Rotated.caOf(it.use()) != rotation.what()) {
-        return Optional.of("it has also signed " + it.path() + ", which should have its own CA");
+        return Optional.of("it also signed " + it.path() + ", which should have its own CA");
       }
       if (!it.hasKey() && takesPart(host)) {
         return Optional.of(it.keyPath() + " does not have the key of " + it.path());
@@ -146,9 +146,10 @@ final class RotatingCa implements Rotating {
                   change.distrusting(has).isPresent()));
       case USE ->
           Optional.of(
-              signing(host, false, isFrontProxys() ? "sign with " : "certificates of clients by "));
+              signing(
+                  host, false, isFrontProxys() ? "sign with " : "client certificates signed by "));
       case SERVE ->
-          Optional.of(signing(host, true, "certificates of servers by "))
+          Optional.of(signing(host, true, "server certificates signed by "))
               .filter(task -> core.contains(host) && !task.items().isEmpty());
       // A request is authenticated once: a watch of an old certificate lasts as long as its server.
       case DROP ->
@@ -211,14 +212,14 @@ final class RotatingCa implements Rotating {
         .map(own ->
             new Refusal(
                 Code.ROTATION,
-                "%s can't be dropped: it has signed the certificates in these Secrets:%s"
+                "%s can't be dropped: it signed the certificates in these Secrets:%s"
                     .formatted(rotation.droppedInWords(), Many.lines(own)),
                 Next.words(signAnew() + ", or delete those that nothing uses").thenApply()));
   }
 
   private String signAnew() {
     Pair holder = holders().getFirst();
-    return "sign new certificates with %s and %s on %s, put them in, and restart their pods"
+    return "sign new certificates with %s and %s on %s, update the Secrets, and restart their pods"
         .formatted(holder.path(), holder.key(), holder.host());
   }
 
@@ -228,7 +229,7 @@ final class RotatingCa implements Rotating {
     if (!secrets.isEmpty()) {
       notes.add(
           new Note(
-              "%s has signed the certificates in these Secrets. Between round 2 and --finish, %s:"
+              "%s signed the certificates in these Secrets. Between round 2 and --finish, %s:"
                   .formatted(rotation.droppedInWords(), signAnew()),
               secrets));
     }
@@ -243,11 +244,11 @@ final class RotatingCa implements Rotating {
     List<Note> notes = new ArrayList<>();
     notes.add(
         new Note(
-            "after --finish etcd accepts only certificates of %s. Before that, give new ones to whatever else asks etcd, such as backups and monitoring"
+            "after --finish, etcd accepts only certificates signed by %s. Before that, issue new ones to other etcd clients, such as backups and monitoring"
                     .formatted(rotation.keptInWords())
                 + (workers.isEmpty()
                     ? ""
-                    : ". Those that Kubespray has put on workers, in case the pod network asks etcd, stay as they are: "
+                    : ". The ones that Kubespray put on workers, in case the pod network uses etcd, are unchanged: "
                         + Many.names(workers))));
     List<String> roots =
         others.stream()
@@ -262,7 +263,7 @@ final class RotatingCa implements Rotating {
     if (!roots.isEmpty()) {
       notes.add(
           new Note(
-              "these workers go on trusting %s for every site and registry. On each, delete the file, run update-ca-certificates (Red Hat: update-ca-trust), and restart containerd:"
+              "these workers keep trusting %s for every site and registry. On each, delete the file, run update-ca-certificates (Red Hat: update-ca-trust), and restart containerd:"
                   .formatted(rotation.droppedInWords()),
               roots));
     }
@@ -271,7 +272,8 @@ final class RotatingCa implements Rotating {
         .anyMatch(RenewalRequest::isOfKubespraysEtcd)) {
       notes.add(
           new Note(
-              "--finish deletes Kubespray's copies of other hosts' certificates. Its first run afterwards makes them anew, and must have no --limit"));
+              "--finish deletes Kubespray's copies of other hosts' certificates. Its first run"
+                  + " afterwards reissues them, and must not use --limit"));
     }
     return notes;
   }
@@ -283,20 +285,25 @@ final class RotatingCa implements Rotating {
     if (isFrontProxys()) {
       return List.of(
           new Note(
-              "aggregated servers, such as metrics-server, read this CA from a ConfigMap. Restart those that read it only at their start: between round 2 and --finish, and once more afterwards",
+              "aggregated API servers, such as metrics-server, read this CA from a ConfigMap."
+                  + " Restart those that read it only at startup: between round 2 and --finish, and again"
+                  + " afterwards",
               List.of(),
               Next.kubectl("get apiservices").as("after --finish: all must be available")));
     }
     List<Note> notes = new ArrayList<>();
     notes.add(
         new Note(
-            "after --finish only kubeconfigs with %s work. Before that, copy admin.conf anew to where you use it (Kubespray: artifacts/admin.conf), and give its CAs and new certificates to people and programs outside the cluster"
+            "after --finish, only kubeconfigs with %s work. Before that, copy admin.conf again to where you use it (Kubespray: artifacts/admin.conf), and give its CAs and new certificates to users and clients outside the cluster"
                 .formatted(rotation.keptInWords()),
             List.of(),
             Next.on(coordinator, "cat /etc/kubernetes/admin.conf").as("after round 2")));
     notes.add(
         new Note(
-            "until --finish, whoever has an old certificate of an administrator or a kubelet can have the new CA sign one through the API. Both can also get tokens: after such a leak, rotate service-account-key and delete the bootstrap tokens. If a control plane's files have leaked, also front-proxy-ca, etcd-ca and encryption-key",
+            "until --finish, anyone with an old administrator or kubelet certificate can have the"
+                + " new CA sign one through the API. Both can also get tokens: after such a leak,"
+                + " rotate service-account-key and delete the bootstrap tokens. If a control plane's"
+                + " files have leaked, also rotate front-proxy-ca, etcd-ca and encryption-key",
             List.of(),
             Next.kubectl("get csr").as("shows those of the last hour")));
     List<String> copies =
@@ -312,7 +319,7 @@ final class RotatingCa implements Rotating {
                 if (!path.endsWith(".conf")) {
                   notes.add(
                       new Note(
-                          "the static pod %s on %s has read %s, which --finish replaces. Restart it afterwards"
+                          "static pod %s on %s has read %s, which --finish replaces. Restart it afterwards"
                               .formatted(pod, host, path)));
                 } else if (!pod.equals("kube-vip")) {
                   copies.add("the static pod " + pod + " on " + host);
@@ -322,7 +329,7 @@ final class RotatingCa implements Rotating {
     if (!copies.isEmpty()) {
       notes.add(
           new Note(
-              "these kubeconfigs are not changed. Before --finish each needs %s, and a certificate of it:"
+              "these kubeconfigs are not changed. Before --finish each needs %s, and a certificate signed by it:"
                   .formatted(rotation.keptInWords()),
               copies));
     }

@@ -107,11 +107,13 @@ record RotatingKey(
 
   private Optional<String> headline(Stage stage) {
     return switch (stage) {
-      case TRUST -> Optional.of(encrypts() ? "read with both keys" : "accept tokens of both keys");
-      case USE -> Optional.of((encrypts() ? "write with " : "sign with ") + rotation.keptInWords());
+      case TRUST ->
+          Optional.of(encrypts() ? "decrypt with both keys" : "accept tokens signed by either key");
+      case USE ->
+          Optional.of((encrypts() ? "encrypt with " : "sign with ") + rotation.keptInWords());
       case DROP -> Optional.of("drop " + rotation.droppedInWords());
-      case RENAME -> Optional.of("write with the new key under the name of the old one");
-      case TIDY -> Optional.of("drop the first name of the new key");
+      case RENAME -> Optional.of("encrypt with the new key under the old key's name");
+      case TIDY -> Optional.of("drop the new key's temporary name");
       default -> Optional.empty();
     };
   }
@@ -125,7 +127,7 @@ record RotatingKey(
     has.node().ifPresent(_ -> programs.add(CertificateAction.Batch.KUBELET));
     return Optional.of(new CaReaders(programs, false, false))
         .filter(_ -> !programs.isEmpty())
-        .map(readers -> new Task("ask for new tokens", List.of(), List.of(), readers, false));
+        .map(readers -> new Task("request new tokens", List.of(), List.of(), readers, false));
   }
 
   @Override
@@ -149,9 +151,14 @@ record RotatingKey(
     if (encrypts()) {
       return List.of(
           new Note(
-              "older snapshots of etcd need the key that goes. --finish leaves a copy of the file with both keys beside it, with the time in its name: keep that with them. A new snapshot has old values, too, until etcd is compacted and defragmented"),
+              "older etcd snapshots need the key that will be dropped. --finish leaves a"
+                  + " timestamped copy of the file with both keys next to it: keep that with the"
+                  + " snapshots. A new snapshot also has old values until etcd is compacted and"
+                  + " defragmented"),
           new Note(
-              "Kubespray takes the key from the control planes of its run, unless kube_encrypt_token is given by -e. After --finish, put the new key there and in credentials/kube_encrypt_token.creds: with the old one no Secret could be read",
+              "Kubespray takes the key from the control planes of its run, unless"
+                  + " kube_encrypt_token is passed with -e. After --finish, put the new key there and in"
+                  + " credentials/kube_encrypt_token.creds: with the old one, no Secret could be read",
               List.of(),
               Next.on(
                       keys.firstKey(),
@@ -162,11 +169,12 @@ record RotatingKey(
     }
     return List.of(
         new Note(
-            "--finish ends all tokens of %s, also those of `kubectl create token`. Whoever checks tokens outside the cluster needs the other public key before that"
+            "--finish invalidates all tokens signed by %s, including those from `kubectl create token`. Anything that validates tokens outside the cluster needs the other public key before that"
                     .formatted(rotation.droppedInWords())
                 + (tokenSecrets.isEmpty()
                     ? ""
-                    : ". It gives these Secrets new tokens, which their users must fetch; a Secret that is made after round 2 keeps its token: "
+                    : ". It gives these Secrets new tokens, which their users must fetch; a Secret that is"
+                        + " created after round 2 keeps its token: "
                         + Many.names(tokenSecrets))));
   }
 }

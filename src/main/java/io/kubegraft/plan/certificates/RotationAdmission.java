@@ -52,7 +52,8 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
     return found.rotations().stream()
         .filter(it -> it.what() != wanted.what() && it.isUnderWay())
         .findFirst()
-        .flatMap(it -> refused(it.inWords() + "; one goes at a time", it.goesOn()));
+        .flatMap(
+            it -> refused(it.inWords() + "; only one rotation can run at a time", it.goesOn()));
   }
 
   private Optional<Refusal> version() {
@@ -97,7 +98,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
     if (state.api().servers().stream().anyMatch(server -> !planes.contains(server.node()))
         || (wanted.what() == Rotated.ETCD_CA && members < state.etcd().members().size())) {
       return refused(
-          "the cluster has control planes or members of etcd that the inventory does not name as such",
+          "the cluster has control planes or etcd members that the inventory does not list as such",
           Next.kubegraft("status").as("shows them; add them to the inventory"));
     }
     Set<String> known = new HashSet<>(spec.nodeNames().values());
@@ -114,7 +115,8 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
             .findFirst();
     if (wrong.isPresent()) {
       return refused(
-          "--without takes workers, and " + wrong.get() + " is none", Next.kubegraft("status"));
+          "--without takes workers, and " + wrong.get() + " is not one",
+          Next.words("remove it from --without: every control plane and etcd host must take part"));
     }
     List<String> lost = others.stream().filter(name -> !wanted.without().contains(name)).toList();
     return lost.isEmpty() || !wanted.what().concernsWorkers()
@@ -137,7 +139,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
       Next without =
           isCore(host)
               ? Next.none()
-              : Next.applyWith("--without " + host).as("or go on without it");
+              : Next.applyWith("--without " + host).as("or continue without it");
       Optional<Refusal> refusal =
           has.wrongClock()
               .map(why ->
@@ -158,7 +160,7 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
       boolean begun = found.rotation(wanted.what()).isPresent();
       if (!has.damaged().isEmpty() || (!begun && (unfinished || has.isDown(survey.now())))) {
         return refused(
-            host + ": a certificate has expired or is damaged, or its renewal is not finished",
+            host + ": a certificate has expired or is corrupt, or its renewal is not finished",
             Next.kubegraft("certs renew").thenApply().then(without));
       }
     }
@@ -174,16 +176,17 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
       return refused(
           "no rotation of the "
               + wanted.what().inWords()
-              + " is under way, so there is no way back",
-          Next.kubegraft("certs"));
+              + " is in progress, so there is nothing to roll back",
+          Next.words("omit --rollback to start a rotation"));
     }
     if (!begun.get().canTurn()) {
-      return refused("round 3 has begun, so there is no way back", begun.get().goesOn());
+      return refused(
+          "round 3 has started, so a rollback is no longer possible", begun.get().goesOn());
     }
     return wanted.finish()
         ? refused(
             "the new " + wanted.what().inWords() + " may be in use, so it can't be dropped yet",
-            Next.kubegraft("certs rotate " + wanted.what().id() + " --back"))
+            Next.kubegraft("certs rotate " + wanted.what().id() + " --rollback"))
         : Optional.empty();
   }
 }

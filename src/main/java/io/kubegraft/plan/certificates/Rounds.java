@@ -150,7 +150,7 @@ public final class Rounds {
     }
     if (wanted.finish() && found.rotation(wanted.what()).isEmpty()) {
       return new Plan(List.of(), List.of(), List.of(), List.of(), new TreeSet<>())
-          .with(new Note("no rotation of the " + wanted.what().inWords() + " is under way"));
+          .with(new Note("no rotation of the " + wanted.what().inWords() + " is in progress"));
     }
     return new Rounds(spec, found, wanted).plan();
   }
@@ -178,7 +178,7 @@ public final class Rounds {
               Code.ROTATION,
               "the Nodes of these workers were deleted, and the rotation would register them again: "
                   + Many.names(deleted),
-              Next.edit("the inventory", "take them out").thenApply()));
+              Next.edit("the inventory", "remove them").thenApply()));
     }
     List<String> obstacles = Stream.concat(rotating.obstacles().stream(), ofWorkers()).toList();
     if (!obstacles.isEmpty()) {
@@ -194,15 +194,15 @@ public final class Rounds {
     if (!rotation.canTurn() && !wanted.finish()) {
       notes.add(
           new Note(
-              "this only finishes the rotation that began at "
+              "this only finishes the rotation that started at "
                   + rotation.id()
-                  + ". For another one, run the command again afterwards"));
+                  + ". To start another one, run the command again afterwards"));
     }
     if (!found.rotation(wanted.what()).equals(Optional.of(rotation))) {
       once(
           Phase.TRUST,
           new TrustAction.Begin(wanted.what(), rotation.back()),
-          "so any run can go on");
+          "so that any run can resume it");
     }
     last = timers.suspend(steps.in(Phase.TRUST), last);
     keys();
@@ -219,7 +219,9 @@ public final class Rounds {
                     + rotation.droppedInWords()
                     + " can't be dropped yet",
                 Next.kubegraft(
-                    "certs rotate " + wanted.what().id() + (rotation.back() ? " --back" : ""))));
+                    "certs rotate "
+                        + wanted.what().id()
+                        + (rotation.back() ? " --rollback" : ""))));
       }
       if (isAhead(stage) && stage.round() > 1 && !awaited.isEmpty()) {
         return done();
@@ -243,7 +245,8 @@ public final class Rounds {
         .flatMap(host ->
             change.toReplace(survey.of(host)).stream()
                 .flatMap(it -> workers.on(host).flatMap(worker -> worker.objection(it)).stream())
-                .map(why -> "%s: %s. Replace it, or go on by --without %1$s".formatted(host, why)));
+                .map(why ->
+                    "%s: %s. Replace it, or continue with --without %1$s".formatted(host, why)));
   }
 
   /// A snapshot of etcd brings back the ConfigMap of a rotation that the hosts have finished.
@@ -256,16 +259,16 @@ public final class Rounds {
       once(
           Phase.DROP_REST,
           new TrustAction.End(wanted.what()),
-          "the hosts have finished this rotation; a snapshot has brought it back");
+          "the hosts have finished this rotation; a restored snapshot brought its ConfigMap back");
       return new Plan(steps.all(), List.of(), List.of(), List.of(), spec.withJumps(steps.hosts()));
     }
     return Plan.refused(
         new Refusal(
             Code.ROTATION,
-            "no host has the copies *%s and *%s any more, which this rotation needs"
+            "no host has the copies *%s and *%s any more, and this rotation needs them"
                 .formatted(wanted.what().from(), wanted.what().to()),
             Next.on(source().host(), "ls -l " + Shell.word(source().key()) + "*")
-                .as("put them back")
+                .as("restore them")
                 .thenApply()));
   }
 
@@ -410,7 +413,7 @@ public final class Rounds {
                 .filter(host -> wanted.what().isCa() && rotating.task(host, Stage.DROP).isPresent())
                 .toList(),
             absent),
-        "by a fresh look");
+        "checked on live state");
   }
 
   private void pods(Stage stage) {
@@ -436,7 +439,7 @@ public final class Rounds {
       last = timers.resume(steps.in(Phase.DROP_REST), last);
       notes.add(
           new Note(
-              "locked out, until they work again and this mends them: " + Many.names(absent),
+              "locked out until they are up again and this updates them: " + Many.names(absent),
               List.of(),
               Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")));
       return;
@@ -457,7 +460,7 @@ public final class Rounds {
                         before))
             .toList();
     last = timers.resume(steps.in(Phase.DROP_REST), last);
-    once(Phase.DROP_REST, new TrustAction.End(wanted.what()), "the rotation is over");
+    once(Phase.DROP_REST, new TrustAction.End(wanted.what()), "the rotation is complete");
   }
 
   private void once(Phase phase, TrustAction action, String why) {
@@ -490,7 +493,7 @@ public final class Rounds {
                 new LeftOut(
                     host,
                     why.code(),
-                    "no round ends without it, and it can't be read: " + why.what(),
+                    "no round can finish without it, and it can't be read: " + why.what(),
                     why.next()
                         .thenApply()
                         .then(
@@ -511,8 +514,8 @@ public final class Rounds {
                   .formatted(
                       rotation.droppedInWords(),
                       rotation.back()
-                          ? "the same command without --back uses it again"
-                          : "--back returns to it"),
+                          ? "the same command without --rollback uses it again"
+                          : "--rollback returns to it"),
               List.of(),
               Next.kubegraft("certs rotate " + wanted.what().id() + " --finish")));
     }

@@ -197,14 +197,14 @@ public final class ApiFronts {
         : Optional.of(
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
-                "control planes share the API's address by "
+                "control planes share the API's virtual IP through "
                     + String.join(" and ", parts())
                     + ", and "
                     + Many.names(unread)
                     + (unread.size() == 1 ? " was" : " were")
-                    + " not looked at: a new control plane could take the address as well",
+                    + " not inspected: a new control plane could also claim the address",
                 Next.on(unread.getFirst(), "true")
-                    .as("must work")
+                    .as("must succeed")
                     .then(Next.kubegraft("plan").as("without --limit, if you used it"))));
   }
 
@@ -219,10 +219,9 @@ public final class ApiFronts {
         return Optional.of(
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
-                "the virtual address %s is on more than one host: %s. Clients lose connections"
+                "the virtual IP %s is on more than one host: %s. Clients lose connections"
                     .formatted(address, Many.names(holders)),
-                Next.words(
-                        "let VRRP (IP protocol 112) pass between them, and compare their settings")
+                Next.words("allow VRRP (IP protocol 112) between them, and compare their settings")
                     .then(Next.on(holders.getLast(), "ip -o addr"))
                     .thenPlan()));
       }
@@ -246,13 +245,14 @@ public final class ApiFronts {
             model()
                 .filter(model -> offline && peers.lists(model))
                 .flatMap(peers::elsewhere)
-                .map(own -> "a dead host can't be asked for its address in the network of " + own))
+                .map(
+                    own -> "a dead host can't be queried for its address in the network of " + own))
         .ifPresent(why ->
             notes.add(
                 new Note(
                     why
-                        + ". Afterwards, take the removed hosts out of keepalived's unicast_peer"
-                        + " and haproxy's servers by hand, where they still are")));
+                        + ". Afterwards, manually remove the removed hosts from keepalived's unicast_peer and"
+                        + " haproxy's servers, wherever they remain")));
     return gone.isEmpty() ? List.of() : notes;
   }
 
@@ -289,7 +289,7 @@ public final class ApiFronts {
                 .add(
                     graft.name(),
                     share(graft, servers, newcomers),
-                    "the API's address must be able to move to it",
+                    "the API's virtual IP must be able to move to it",
                     told))
         .toList();
   }
@@ -335,7 +335,7 @@ public final class ApiFronts {
                 section.add(
                     host,
                     new ControlPlaneAction.HaproxyServers(servers, gone(servers)),
-                    "clients come to the API servers through it",
+                    "clients reach the API servers through it",
                     last));
       }
       if (peers.lists(host) && front.instances().size() == 1) {
@@ -348,7 +348,7 @@ public final class ApiFronts {
                         front.instances().getFirst().addresses(),
                         listed,
                         gone.stream().filter(it -> !listed.contains(it)).toList()),
-                    "its keepalived talks only to those that it lists",
+                    "its keepalived talks only to the peers that it lists",
                     last));
       }
     }
@@ -378,7 +378,7 @@ public final class ApiFronts {
                     ofDaemonSet.isPresent()
                         ? new Disruption.Stops("the kubelet", leaver.host())
                         : Disruption.none(),
-                    "clients of the API must not come here when its API server stops",
+                    "API clients must not be routed here when its API server stops",
                     StepList.ifAny(emptied, leaver.host())));
       }
     }

@@ -182,7 +182,7 @@ public final class ApiServers {
       reasons.add("its certificate does not name " + String.join(", ", unnamed));
     }
     if (onlyOne) {
-      reasons.add("it is the only API server: the API is down for some seconds while it restarts");
+      reasons.add("it is the only API server: the API is down for a few seconds while it restarts");
     }
     return String.join("; ", reasons);
   }
@@ -193,6 +193,6 @@ public final class ApiServers {
         Code.SSH_UNREACHABLE,
         "its API server can't be updated, because the host can't be read: "
             + models.trouble(host.name()),
-        Next.on(host.name(), "true").as("must work").thenApply());
+        Next.on(host.name(), "true").as("must succeed").thenApply());
   }
 }

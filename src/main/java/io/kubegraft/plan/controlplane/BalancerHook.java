@@ -75,10 +75,10 @@ public final class BalancerHook {
         : Endpoint.balancer(state)
             .map(endpoint ->
                 new Note(
-                    "if a load balancer or DNS leads "
+                    "if a load balancer or DNS points "
                         + endpoint
                         + " to the API servers, "
-                        + (in ? "add " : "first take out ")
+                        + (in ? "add " : "first remove ")
                         + Many.names(nodes)
                         + (in ? " there afterwards" : " there")
                         + "; the inventory variable "

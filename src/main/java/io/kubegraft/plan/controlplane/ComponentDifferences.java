@@ -141,13 +141,13 @@ public final class ComponentDifferences {
         return Optional.of(
             new Refusal(
                 Code.COMPONENTS_DIFFER,
-                ("%s: kubeadm writes /etc/kubernetes/manifests/%s.yaml anew, and the pod may not work"
-                        + " without what was changed there by hand: %s")
+                ("%s: kubeadm regenerates /etc/kubernetes/manifests/%s.yaml, and the pod may not work"
+                        + " without these manual edits: %s")
                     .formatted(running.host(), name.program(), needed),
                 Next.words(
-                        ("on %s, write that change as a patch for kubeadm into"
-                                + " /etc/kubernetes/patches/%s+strategic.yaml, or into the folder of"
-                                + " patches that /etc/kubernetes/kubeadm-*.yaml names")
+                        ("on %s, save that change as a kubeadm patch in"
+                                + " /etc/kubernetes/patches/%s+strategic.yaml, or in the patches directory that"
+                                + " /etc/kubernetes/kubeadm-*.yaml names")
                             .formatted(running.host(), name.program()))
                     .thenApply()));
       }
@@ -309,7 +309,7 @@ public final class ComponentDifferences {
             new Note(
                 "on "
                     + running.host()
-                    + " these become as ConfigMap kubeadm-config has them: "
+                    + " these are reset to the values in ConfigMap kubeadm-config: "
                     + String.join(", ", changed)));
   }
 
@@ -325,9 +325,9 @@ public final class ComponentDifferences {
         : Optional.of(
             new Refusal(
                 Code.COMPONENTS_DIFFER,
-                "an upgrade creates the control plane of "
+                "an upgrade regenerates the control plane of "
                     + running.host()
-                    + " anew from ConfigMap kubeadm-config, which differs from what runs:\n"
+                    + " from ConfigMap kubeadm-config, which differs from what is running:\n"
                     + inWords(hurting, running),
                 mend(hurting, settings).thenApply()));
   }
@@ -357,7 +357,7 @@ public final class ComponentDifferences {
             new Note(
                 "new control planes will differ slightly from "
                     + running.host()
-                    + ", which was changed by hand or by patches: "
+                    + ", which was changed manually or by patches: "
                     + others.stream()
                         .map(it -> it.inWords(running.host()))
                         .collect(Collectors.joining("; "))));

@@ -89,7 +89,7 @@ public final class Detours {
     Proxied first = found.firstEntry().getValue();
     return new Refusal(
         Code.ENDPOINT,
-        "%s on %s runs with HTTPS_PROXY, and its %s does not cover %s: it would ask the proxy for the API, and %s"
+        "%s on %s runs with HTTPS_PROXY, and its %s does not cover %s: it would send API requests to the proxy, and %s"
             .formatted(
                 first.program(),
                 Many.names(List.copyOf(found.keySet())),
@@ -107,7 +107,7 @@ public final class Detours {
         : Optional.of(
             new Refusal(
                 Code.ENDPOINT,
-                "on %s cloud-init writes /etc/hosts anew at every boot, without the line for %s: the node would lose the API then"
+                "on %s, cloud-init regenerates /etc/hosts at every boot, without the line for %s: the node would then lose the API"
                     .formatted(Many.names(List.copyOf(templates.keySet())), name),
                 Next.all(
                     templates.entrySet().stream()

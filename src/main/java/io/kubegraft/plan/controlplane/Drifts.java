@@ -186,7 +186,7 @@ public final class Drifts {
             drifts.add(
                 new Drift(
                     new Place.Outdated(node.name()),
-                    "it was not told of new or removed control planes")));
+                    "it was not updated for new or removed control planes")));
   }
 
   private void host(String host, Derived.OnHost found) {
@@ -272,7 +272,7 @@ public final class Drifts {
             .flatMap(member -> member.peerUrls().stream())
             .map(Drifts::plain)
             .collect(Collectors.toSet());
-    lacks(new Place.EtcdEnv(host), "its list of members lacks ", has, members);
+    lacks(new Place.EtcdEnv(host), "its member list lacks ", has, members);
     has.stream()
         .filter(url -> !members.contains(url))
         .sorted()

@@ -31,22 +31,26 @@ public final class EndpointAddress {
         .map(endpoint ->
             new Refusal(
                 Code.STILL_NEEDED,
-                "the cluster's endpoint %s is the address of a host that is removed, and %s for the API there"
+                "the control plane endpoint %s is the address of a host that is being removed, and %s to the API there"
                     .formatted(
-                        endpoint, Many.names(workers) + (workers.size() == 1 ? " asks" : " ask")),
+                        endpoint,
+                        Many.names(workers) + (workers.size() == 1 ? " connects" : " connect")),
                 Next.kubegraft("endpoint HOST:PORT")
-                    .as("a load balancer or virtual address; without one, add --local-proxy")
+                    .as("a load balancer or virtual IP; without one, add --local-proxy")
                     .thenApply()
                     .then(
                         Next.applyWith("--accept-references")
-                            .as("instead: then all depend on " + next() + " alone"))));
+                            .as(
+                                "alternatively: everything then depends on "
+                                    + next()
+                                    + " alone"))));
   }
 
   public Optional<Note> note() {
     return endpoint()
         .map(endpoint ->
             new Note(
-                "the cluster's endpoint changes from %s to %s: change kubeconfigs outside the cluster that name it"
+                "the control plane endpoint changes from %s to %s: update kubeconfigs outside the cluster that use it"
                     .formatted(endpoint, next())));
   }
 

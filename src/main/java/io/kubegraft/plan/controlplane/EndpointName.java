@@ -25,14 +25,15 @@ final class EndpointName {
         ? Optional.empty()
         : Optional.of(
             new LeavingServers.Obstacle(
-                "the cluster's endpoint "
+                "the control plane endpoint "
                     + endpoint()
-                    + " leads to "
+                    + " resolves to "
                     + String.join(", ", leaving)
-                    + (leaving.size() == 1 ? ", which is removed" : ", which are all removed"),
+                    + (leaving.size() == 1
+                        ? ", which is being removed"
+                        : ", which are all being removed"),
                 Next.words(
-                        "let the name lead to a control plane that stays, in DNS or in /etc/hosts"
-                            + " of every host")
+                        "point the name to a remaining control plane, in DNS or in /etc/hosts on every host")
                     .thenApply()));
   }
 
@@ -43,11 +44,11 @@ final class EndpointName {
         ? Optional.empty()
         : Optional.of(
             new Note(
-                "the cluster's endpoint "
+                "the control plane endpoint "
                     + endpoint()
-                    + " also leads to "
+                    + " also resolves to "
                     + String.join(", ", leaving)
-                    + ": take this out of DNS or /etc/hosts now, or some requests will fail"));
+                    + ": remove this from DNS or /etc/hosts now, or some requests will fail"));
   }
 
   private List<String> leaving() {

@@ -22,26 +22,26 @@ record FrontNotes(Map<String, FrontShare> hosts) {
     add(
         notes,
         share -> share.parts().contains(ApiFront.HAPROXY) && !share.leadsToServers(),
-        "the haproxy of %s leads to servers by names that no node has: it is not changed. Add new"
-            + " control planes to its configuration afterwards");
+        "the haproxy on %s refers to servers by names that no node has, so it is not changed."
+            + " Add new control planes to its configuration afterwards");
     add(
         notes,
         FrontShare::hasRealServers,
-        "keepalived of %s leads to API servers by real_server blocks, which are not changed."
-            + " Afterwards, add one for each new control plane, on all control planes");
+        "keepalived on %s routes to API servers with real_server blocks, which are not"
+            + " changed. Afterwards, add one for each new control plane, on all control planes");
     add(
         notes,
         share ->
             share.parts().equals(List.of(ApiFront.KEEPALIVED))
                 && share.needsBalancer()
                 && !share.hasRealServers(),
-        "neither haproxy nor the API server listens at the endpoint's port on %s. Set up what does"
-            + " on each new control plane first: the API's address can move there");
+        "neither haproxy nor the API server listens on the endpoint's port on %s. First set"
+            + " up whatever does on each new control plane: the virtual IP can move there");
     model.map(hosts::get).filter(share -> !share.instances().isEmpty()).stream()
         .filter(share -> !share.otherInstances().isEmpty())
         .map(share ->
             new Note(
-                "of keepalived on %s new control planes get only the API's instance, not %s"
+                "from keepalived on %s, new control planes get only the API's instance, not %s"
                     .formatted(
                         model.orElseThrow(),
                         share.otherInstances().stream()
@@ -58,12 +58,12 @@ record FrontNotes(Map<String, FrontShare> hosts) {
     add(
         notes,
         share -> share.front().realServers().stream().anyMatch(gone::contains),
-        "keepalived of %s leads to API servers by real_server blocks, which are not changed. First"
-            + " take those of the leaving hosts out, on all control planes");
+        "keepalived on %s routes to API servers with real_server blocks, which are not"
+            + " changed. First remove those of the departing hosts, on all control planes");
     add(
         notes,
         share -> share.front().singledOut().stream().map(share::byAddress).anyMatch(gone::contains),
-        "the haproxy of %s has a backend that leads to a leaving host alone: it is not changed");
+        "the haproxy on %s has a backend with only a departing host in it: it is not changed");
     unknownAddresses(notes);
     return notes;
   }
@@ -77,8 +77,8 @@ record FrontNotes(Map<String, FrontShare> hosts) {
                 && !share.movesAddress()
                 && Stream.of(share.front().instances(), share.front().kubeVip())
                     .anyMatch(some -> !some.isEmpty()),
-        "keepalived or kube-vip of %s has no address that is known as the cluster's endpoint: it is"
-            + " left alone");
+        "keepalived or kube-vip on %s has no address that is known to be the control plane"
+            + " endpoint: it is left unchanged");
   }
 
   /// @param sentence with a place for the hosts

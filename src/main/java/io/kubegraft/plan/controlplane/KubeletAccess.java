@@ -98,7 +98,7 @@ public final class KubeletAccess {
             host.name(),
             Code.KUBELET_CLOSED,
             ("%s of the kubelet on %s does not cover its address %s: kubectl logs, exec and"
-                    + " port-forward would fail whenever its API server is asked")
+                    + " port-forward would fail through its API server")
                 .formatted(ALLOW, Many.names(closed), address),
             commands
                 .then(

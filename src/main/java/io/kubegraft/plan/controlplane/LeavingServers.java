@@ -74,10 +74,9 @@ public final class LeavingServers {
                       host.name(),
                       new ControlPlaneAction.UpdateApiServer(host.nodeName(), urls, List.of()),
                       new Restarts(Restarts.API_SERVER, host.name()),
-                      "it must ask only members that stay"
+                      "it must use only the remaining members"
                           + (onlyOne
-                              ? "; it is the only API server: the API is down for some seconds while it"
-                                  + " restarts"
+                              ? "; it is the only API server: the API is down for a few seconds while it restarts"
                               : ""),
                       last));
     }
@@ -99,7 +98,7 @@ public final class LeavingServers {
                     .add(
                         after.api().coordinator(),
                         new ControlPlaneAction.ClusterInfo("https://" + endpoint()),
-                        "new nodes ask there for the cluster's CA when they join",
+                        "joining nodes fetch the cluster CA from there",
                         before)));
     new TreeMap<>(beforeAndAfter.references().hosts())
         .forEach((host, found) -> {
@@ -186,8 +185,8 @@ public final class LeavingServers {
                     host,
                     new ControlPlaneAction.Kubeconfigs(servers),
                     own.isPresent()
-                        ? "a control plane asks its own API server"
-                        : "the API server that it asks is removed",
+                        ? "a control plane uses its own API server"
+                        : "the API server that it uses is being removed",
                     before));
   }
 
@@ -242,9 +241,9 @@ public final class LeavingServers {
         .filter(url -> beforeAndAfter.names(HostPort.hostOfUrl(url)))
         .map(url ->
             new Obstacle(
-                "kube-proxy on every node asks for the API at "
+                "kube-proxy on every node connects to the API at "
                     + url
-                    + ", which is removed; kubegraft does not change this",
+                    + ", which is being removed; kubegraft does not change this",
                 Next.kubectl("-n kube-system edit configmap kube-proxy")
                     .as("set server: to https://" + endpoint())
                     .then(Next.kubectl("-n kube-system rollout restart daemonset kube-proxy"))

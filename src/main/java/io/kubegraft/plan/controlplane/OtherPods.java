@@ -48,8 +48,8 @@ public final class OtherPods {
                     + others
                     + "): "
                     + Many.names(controlPlanes.stream().map(Graft::name).sorted().toList())
-                    + " won't get them. If they are needed there, copy them from"
-                    + " /etc/kubernetes/manifests afterwards, and change what names the host"));
+                    + " won't get them. If they are needed there, copy them from /etc/kubernetes/manifests"
+                    + " afterwards, and adjust host-specific values"));
   }
 
   private static Stream<String> manifests(String donor, ClusterState state) {

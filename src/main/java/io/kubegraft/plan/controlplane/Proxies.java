@@ -110,8 +110,8 @@ public final class Proxies {
         nodes,
         state,
         steps.in(Phase.PROXIES),
-        "their local proxies can't learn of the new control planes now; the next apply updates"
-            + " those that are Ready by then",
+        "their local proxies can't be updated with the new control planes now; the next apply"
+            + " updates those that are Ready by then",
         List.of(lastJoin));
   }
 

@@ -81,14 +81,12 @@ public final class SecondManifests {
             Code.SECOND_MANIFEST,
             seconds.entrySet().stream()
                 .map(it ->
-                    "%s: %s describes the same pod as %s"
-                        .formatted(host, it.getKey(), it.getValue()))
+                    "%s: %s defines the same pod as %s".formatted(host, it.getKey(), it.getValue()))
                 .collect(
                     Collectors.joining(
                         "\n",
                         "",
-                        "\nThe kubelet reads both and runs one, so a change of that pod may have no"
-                            + " effect")),
+                        "\nThe kubelet reads both and runs one, so a change to that pod may have no effect")),
             Next.on(
                     host,
                     "mv %s \"$(mktemp -d /root/manifests.XXXXXX)\""

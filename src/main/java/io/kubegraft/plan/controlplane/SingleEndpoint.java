@@ -20,9 +20,9 @@ public final class SingleEndpoint {
   public static Optional<String> trouble(ClusterState state, EndpointUse use) {
     return node(state, use)
         .map(node ->
-            ("%s leads only to %s: without that node, workers%s lose the API."
-                    + " `kubegraft endpoint k8s-api.local:%s --local-proxy` changes that; so does"
-                    + " `kubegraft endpoint HOST:PORT` with a load balancer")
+            ("%s points only to %s: without that node, workers%s lose the API. `kubegraft endpoint"
+                    + " k8s-api.local:%s --local-proxy` fixes that; so does `kubegraft endpoint HOST:PORT`"
+                    + " with a load balancer")
                 .formatted(
                     state.settings().controlPlaneEndpoint().orElseThrow(),
                     node.name(),

@@ -18,7 +18,7 @@ public final class UnclearFiles {
         .map(first ->
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
-                "%s: %s is not understood, so a change could take the API from its clients: %s"
+                "%s: %s can't be interpreted, so a change could cut clients off from the API: %s"
                     .formatted(host, first.where(), first.why()),
                 Next.words("on %s, at %s, %s".formatted(host, first.where(), first.change()))
                     .thenPlan()));

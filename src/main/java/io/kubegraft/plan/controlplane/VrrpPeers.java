@@ -98,14 +98,14 @@ final class VrrpPeers {
         .map(each ->
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
-                "keepalived of %s moves the API's address with several instances (%s) and lists their peers, which is done for one only"
+                "keepalived on %s moves the API's virtual IP with several unicast instances (%s), and kubegraft supports only one"
                     .formatted(
                         each.getKey(),
                         String.join(", ", each.getValue().stream().map(Vrrp::name).toList())),
                 Next.words(
-                        "on each control plane, keep the API's instance alone, also in its"
-                            + " vrrp_sync_group, and move the other addresses into its"
-                            + " virtual_ipaddress_excluded, each as ADDRESS dev INTERFACE")
+                        "on each control plane, keep only the API's instance, also in its vrrp_sync_group,"
+                            + " and move the other addresses to its virtual_ipaddress_excluded, each as ADDRESS dev"
+                            + " INTERFACE")
                     .thenPlan()));
   }
 
@@ -124,7 +124,7 @@ final class VrrpPeers {
         .map(graft ->
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
-                "keepalived of %s speaks from %s, and %s has no address in that network, or several: they would not hear each other"
+                "keepalived on %s sends VRRP from %s, and %s has no address in that network, or several: they could not reach each other"
                     .formatted(model, own(model).orElseThrow(), graft.name()),
                 Next.on(graft.name(), "ip -o addr")
                     .as("must show one address in that network")

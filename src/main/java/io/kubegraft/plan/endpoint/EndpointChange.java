@@ -144,9 +144,9 @@ public final class EndpointChange {
                 host
                     + " is node "
                     + node.name()
-                    + " itself: without this node nobody would find the API",
+                    + " itself: the API would be unreachable without this node",
                 Next.words(
-                    "use a name or a virtual address that can lead to any control plane, such as"
+                    "use a DNS name or a virtual IP that can point to any control plane, such as"
                         + " api.example.org:6443")));
   }
 
@@ -166,8 +166,8 @@ public final class EndpointChange {
         new Refusal(
             Code.ENDPOINT,
             endpoint
-                + " can't be the address of local proxies: it must be a name of its own, and the port"
-                + " of the API servers",
+                + " can't be the address of local proxies: it must be a dedicated name, with the API"
+                + " servers' port",
             Next.kubegraft(
                 "endpoint k8s-api.local:" + String.join(",", ports) + " --local-proxy")));
   }
@@ -192,10 +192,10 @@ public final class EndpointChange {
                 Code.ENDPOINT,
                 Many.names(others)
                     + (others.size() == 1 ? " is" : " are")
-                    + " not in the inventory, or can't be read: kube-proxy there would not find the"
-                    + " API by a name that is only in /etc/hosts",
+                    + " not in the inventory, or can't be read: kube-proxy there could not resolve a name"
+                    + " that is only in /etc/hosts",
                 Next.edit("the inventory", "list every node of the cluster")
-                    .then(Next.kubegraft("status").as("shows which nodes there are"))));
+                    .then(Next.kubegraft("status").as("lists the nodes"))));
   }
 
   /// Workers get their proxy first.
@@ -270,7 +270,7 @@ public final class EndpointChange {
         .add(
             host,
             new Action.AddLocalProxy(servers, port, image),
-            "it finds the API whichever control plane is up",
+            "it reaches the API through whichever control plane is up",
             before);
   }
 
@@ -291,7 +291,7 @@ public final class EndpointChange {
     return Optional.of(
         new Refusal(
             Code.ENDPOINT,
-            "the API does not answer at "
+            "the API does not respond at "
                 + endpoint
                 + " from "
                 + first
@@ -299,20 +299,20 @@ public final class EndpointChange {
                 + ": "
                 + silent.get(first)
                 + (isHairpin()
-                    ? "\nIt answers from the workers. Many load balancers lead no host back to itself"
-                        + " (hairpin): turn that on, or use --local-proxy"
+                    ? "\nIt responds to the workers. Many load balancers don't route a host back to itself"
+                        + " (hairpinning): enable that, or use --local-proxy"
                     : ""),
             Next.words(
-                    "let "
+                    "point "
                         + HostPort.host(endpoint)
-                        + " lead to the API servers: "
+                        + " to the API servers: "
                         + state.api().servers().stream()
                             .flatMap(server -> server.address().stream())
                             .sorted()
                             .collect(Collectors.joining(", ")))
                 .then(
                     Next.on(first, "getent hosts " + HostPort.host(endpoint))
-                        .as("shows where it leads"))));
+                        .as("shows what it resolves to"))));
   }
 
   private boolean isHairpin() {
@@ -346,7 +346,7 @@ public final class EndpointChange {
                   .add(
                       host.name(),
                       new ControlPlaneAction.NameApiServer(host.nodeName(), name),
-                      "clients that ask there refuse any other; the server is not restarted",
+                      "clients that connect there reject any other certificate; the server is not restarted",
                       last));
     }
     return last;
@@ -368,7 +368,7 @@ public final class EndpointChange {
                 .add(
                     state.api().coordinator(),
                     new ControlPlaneAction.ClusterInfo(url),
-                    "new nodes ask there for the cluster when they join",
+                    "joining nodes discover the cluster there",
                     after));
   }
 
@@ -388,7 +388,7 @@ public final class EndpointChange {
                       .add(
                           host,
                           new ControlPlaneAction.FollowEndpoint(endpoint, servers),
-                          "the servers there now are gone when their host is",
+                          "the servers listed there now depend on a single host",
                           after));
             }
           }
@@ -431,7 +431,7 @@ public final class EndpointChange {
                 .add(
                     state.api().coordinator(),
                     new ControlPlaneAction.KubeProxy(url),
-                    "Services follow their pods only while it finds the API",
+                    "Services follow their pods only while it reaches the API",
                     after));
   }
 
@@ -452,7 +452,7 @@ public final class EndpointChange {
                   names,
                   List.of(),
                   Optional.of(endpoint)),
-              "control planes can join from now on; last, as everything else is done then",
+              "control planes can join from now on; this is the last step, so everything else is in place",
               after);
     }
   }
@@ -466,10 +466,10 @@ public final class EndpointChange {
                         new LeftOut(
                             host.getKey(),
                             Code.SSH_UNREACHABLE,
-                            "it can't be read, so its kubelet is not led to the new address: "
+                            "it can't be read, so its kubelet is not pointed to the new address: "
                                 + why,
                             Next.on(host.getKey(), "true")
-                                .as("must work")
+                                .as("must succeed")
                                 .then(
                                     Next.kubegraft("endpoint " + endpoint)
                                         .as("does what is missing"))))
@@ -492,12 +492,12 @@ public final class EndpointChange {
             new Note(
                 Many.names(strangers)
                     + (strangers.size() == 1 ? " is" : " are")
-                    + " not in the inventory: kubeconfigs there stay as they are"));
+                    + " not in the inventory: kubeconfigs there are unchanged"));
       }
       notes.add(
           new Note(
-              "kubeconfigs on other machines, and programs that have the address of one control"
-                  + " plane in their own settings (some pod networks), stay as they are"));
+              "kubeconfigs on other machines, and applications that are configured with one control"
+                  + " plane's address (some pod networks), are unchanged"));
     }
     return notes;
   }

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
   public static final Note REVISION_UNKNOWN =
       new Note(
-          "no member tells the last revision. If the cluster was restored before, since this backup, clients may have seen a higher one than it gets now: then restart all pods that watch the API");
+          "no member reports the latest revision. If the cluster was already restored since"
+              + " this backup, clients may have seen a higher revision than it gets now: in that"
+              + " case, restart all pods that watch the API");
 
   public List<Refusal> refusals(Collection<ControlPlaneKeys> planes) {
     return planes.stream().flatMap(plane -> refusals(plane).stream()).distinct().toList();
@@ -36,13 +38,14 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
       return List.of(
           new Refusal(
               Code.RESTORE,
-              "%s is of another cluster (%s on %s): it has another CA and another service account key"
+              "%s is from another cluster (%s on %s): it has a different CA and service account key"
                   .formatted(
                       backup.file(),
                       backup.manifest().cluster(),
                       Many.names(backup.manifest().hosts())),
               Next.words(
-                  "take a backup of this cluster, or that cluster's inventory. Only if you have rotated both keys since, name each with --accept-rotated")));
+                  "use a backup of this cluster, or that cluster's inventory. Only if you have rotated"
+                      + " both keys since, name each with --accept-rotated")));
     }
     return Stream.concat(
             newer("Kubernetes", backup.manifest().kubernetes(), plane.kubernetes()).stream(),
@@ -62,10 +65,10 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
         Code.RESTORE,
         "%s is from before the %s was changed: %s"
             .formatted(backup.file(), key.inWords(), consequence(key)),
-        Next.words("take a newer backup, if there is one")
+        Next.words("use a newer backup, if there is one")
             .then(
                 Next.applyWith("--accept-rotated " + key.id())
-                    .as("or this, if you will mend that by hand")));
+                    .as("or this, if you will fix that manually")));
   }
 
   private static String consequence(Rotated key) {
@@ -73,7 +76,7 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
       case CA, ETCD_CA, FRONT_PROXY_CA ->
           "ConfigMaps such as cluster-info and extension-apiserver-authentication get the old CA back";
       case SERVICE_ACCOUNT_KEY ->
-          "the tokens in its Secrets are no longer accepted, and must be made anew";
+          "the tokens in its Secrets are no longer accepted, and must be reissued";
       case ENCRYPTION_KEY ->
           "the API servers can't read its Secrets until their encryption file has the old key again, which is in the backup";
     };
@@ -86,9 +89,9 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
         : Optional.of(
             new Refusal(
                 Code.RESTORE,
-                "%s is of %s %s, and the cluster runs the older %s"
+                "%s is from %s %s, and the cluster runs the older %s"
                     .formatted(backup.file(), program, then, now),
-                Next.words("upgrade the cluster first, or take an older backup")));
+                Next.words("upgrade the cluster first, or use an older backup")));
   }
 
   private static int ahead(String one, String other) {
@@ -105,8 +108,8 @@ public record BackupFit(BackupContents backup, Set<Rotated> accepted) {
             .map(now ->
                 new Note(
                     Minor.in(now).isEmpty() || Minor.in(then).isEmpty()
-                        ? "the API server's image tells no version: check that the backup is of no newer Kubernetes"
-                        : "the backup is of Kubernetes %s. The hosts keep %s, but kubeadm-config, kube-proxy and CoreDNS go back, and need their old images. Afterwards run `kubegraft upgrade --to %2$s`"
+                        ? "the API server's image has no version: check that the backup is not from a newer Kubernetes"
+                        : "the backup is from Kubernetes %s. The hosts keep %s, but kubeadm-config, kube-proxy and CoreDNS revert, and need their old images. Afterwards, run `kubegraft upgrade --to %2$s`"
                             .formatted(then, now)));
     return Stream.concat(
             versions,

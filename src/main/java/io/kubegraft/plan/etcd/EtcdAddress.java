@@ -84,7 +84,7 @@ final class EtcdAddress {
         new LeftOut(
             host.name(),
             Code.ADDRESS_UNKNOWN,
-            "etcd's members reach each other in a network of their own ("
+            "the etcd members use a separate peer network ("
                 + donor.name()
                 + " at "
                 + its

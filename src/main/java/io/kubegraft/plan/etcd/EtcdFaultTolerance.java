@@ -48,10 +48,10 @@ public record EtcdFaultTolerance(int voters, int up, boolean led) {
       return "the only voter is up; no failure is tolerated";
     }
     if (!hasQuorum()) {
-      return lack() + ": the quorum is lost";
+      return lack() + ": quorum is lost";
     }
     if (!led) {
-      return count() + ", but there is no leader; an election takes some seconds";
+      return count() + ", but there is no leader; an election takes a few seconds";
     }
     return lack() + ", " + (spare() == 0 ? "none may fail" : spare() + " may fail");
   }

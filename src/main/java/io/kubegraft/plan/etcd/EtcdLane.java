@@ -148,7 +148,7 @@ public final class EtcdLane {
                 member.peerUrl(),
                 member.clientUrl(),
                 files(member.model())),
-            "same version and settings as the other members; nothing is started yet",
+            "same version and configuration as the other members; nothing is started yet",
             List.of(prepare));
   }
 
@@ -210,9 +210,9 @@ public final class EtcdLane {
                 action,
                 disruption("add " + member.name() + " as a learner", path.adding(member.name())),
                 switch (member.standing()) {
-                  case ABSENT -> "a learner has no vote: if it fails, the quorum is unchanged";
-                  case LEARNER -> "an earlier run added it as a learner; this run continues";
-                  case UNSTARTED_VOTER -> "it was added earlier, with a vote, but never started";
+                  case ABSENT -> "a learner does not vote: if it fails, quorum is unchanged";
+                  case LEARNER -> "an earlier run added it as a learner; this run resumes";
+                  case UNSTARTED_VOTER -> "it was added earlier as a voter, but never started";
                 },
                 after);
     Optional<EtcdPath.Change> vote = path.promoting(member.name());
@@ -238,7 +238,7 @@ public final class EtcdLane {
     }
     return "with two voters neither may fail; this lasts "
         + (path.end().voters() > 2
-            ? "some seconds, until the next member votes"
+            ? "a few seconds, until the next member is promoted"
             : "until a third member is added");
   }
 

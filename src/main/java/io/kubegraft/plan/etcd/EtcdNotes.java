@@ -36,8 +36,8 @@ public final class EtcdNotes {
               notes.add(
                   new Note(
                       sick.what()
-                          + ". etcd has its quorum, so workers can be added; control planes and"
-                          + " etcd members in service are not changed until this is fixed",
+                          + ". etcd has quorum, so workers can be added; live control planes and etcd members are"
+                          + " not changed until this is fixed",
                       List.of(),
                       sick.next())));
     }
@@ -56,9 +56,9 @@ public final class EtcdNotes {
           new Note(
               "etcd members "
                   + Many.names(names)
-                  + " run a release from 3.5.1 to 3.5.19. After an upgrade from there to etcd 3.6 a"
-                  + " member that was added as a learner may have no vote. Before you upgrade to"
-                  + " 3.6, run 3.5.26 or newer on all members"));
+                  + " run a release from 3.5.1 to 3.5.19. After an upgrade from there to etcd 3.6, a"
+                  + " member that was added as a learner may become a learner again. Before you upgrade"
+                  + " to 3.6, run 3.5.26 or newer on all members"));
     }
   }
 

@@ -98,7 +98,7 @@ public final class EtcdSoundness {
       refusals.add(
           new Refusal(
               Code.ETCD_SEVERAL_CLUSTERS,
-              "etcd's members answer with several cluster IDs: "
+              "the etcd members report several cluster IDs: "
                   + String.join(", ", new TreeSet<>(state.etcd().clusterIds())),
               new EtcdCommands(state).ctl("endpoint status --cluster -w table")));
     }
@@ -188,7 +188,7 @@ public final class EtcdSoundness {
                   ? Next.planWithoutLimit().as("without --limit: it finishes " + host.get().name())
                   : new EtcdCommands(state)
                       .ctl("member remove " + member.id())
-                      .as("only if nobody is about to start this member")));
+                      .as("only if no one is about to start this member")));
     }
   }
 

@@ -20,11 +20,11 @@ public final class FalseMembers {
         : Optional.of(
             new Refusal(
                 Code.ETCD_STACKED,
-                "kubeadm would fail: it takes every pod of kube-system with the labels component=etcd"
-                    + " and tier=control-plane for a member of etcd. These pods are not members: "
+                "kubeadm would fail: it treats every kube-system pod with the labels component=etcd"
+                    + " and tier=control-plane as an etcd member. These pods are not members: "
                     + Many.names(pods),
                 Next.kubectl("-n kube-system label pod " + Shell.words(pods) + " tier-")
-                    .as("if a controller makes the pod, change its template instead")
+                    .as("if a controller owns the pod, change its template instead")
                     .thenPlan()));
   }
 }

@@ -63,7 +63,7 @@ public final class KubesprayNames {
                         String.join(", ", renamed),
                         yaml
                             ? "set this variable for these hosts in the inventory"
-                            : "add these lines to the section [all] of the inventory"),
+                            : "add these lines to the [all] section of the inventory"),
                 lines));
   }
 }

@@ -56,7 +56,7 @@ public final class LeavingMembers {
                   steps.in(Phase.ETCD_REMOVAL),
                   beforeAndAfter.spec(),
                   beforeAndAfter.after(),
-                  "a backup before members are removed, from one that stays",
+                  "a snapshot from a remaining member, before members are removed",
                   before)
               .map(List::of)
               .orElse(before);
@@ -96,7 +96,7 @@ public final class LeavingMembers {
             leaver.host(),
             new RemovalAction.StopControlPlane(leaver.nodeName()),
             new Disruption.Stops("the control plane", leaver.host()),
-            "its API server asks only the etcd member that leaves; clients use the others",
+            "its API server uses only the etcd member that is being removed; clients use the others",
             after);
   }
 
@@ -133,7 +133,7 @@ public final class LeavingMembers {
             action,
             new Disruption.ChangesMembership("remove " + action.called(), change.before(), then),
             then.tolerance() == 0 && then.voters() > 1
-                ? "until the next change none of the members that are left may fail"
+                ? "until the next change, none of the remaining members may fail"
                 : "one member at a time, and only while the others are healthy",
             after);
   }
@@ -144,7 +144,7 @@ public final class LeavingMembers {
         .add(
             leaver.host(),
             new RemovalAction.CleanMember(nodeStays(leaver)),
-            "no member any more; its data and keys must not stay on the host",
+            "no longer a member; its data and keys must not remain on the host",
             after);
   }
 

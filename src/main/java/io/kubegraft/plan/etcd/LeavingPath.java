@@ -57,7 +57,7 @@ public record LeavingPath(EtcdShape start, List<Change> changes, Optional<String
     int up = before.up();
     if (up < before.quorum()) {
       return Optional.of(
-          "etcd can't remove a member without its quorum: "
+          "etcd can't remove a member without quorum: "
               + up
               + " of "
               + before.voters()

@@ -59,11 +59,14 @@ public final class MemberAdmission {
                     new LeftOut(
                         host.name(),
                         Code.DONOR,
-                        "there is no donor for etcd: a donor must be an etcd member on a host of"
-                            + " the inventory with architecture "
+                        "there is no etcd donor: a donor must be an etcd member on an inventory host with"
+                            + " architecture "
                             + facts.architecture()
                             + membersThatDontTell(),
-                        Next.kubegraft("status"))));
+                        Next.edit(
+                                "the inventory",
+                                "list a live etcd host of that architecture in the group etcd")
+                            .thenPlan())));
     EtcdModel model = new DonorModels(state, models).read(models.etcd(), host, donor);
     EtcdMember like = EtcdHosts.memberAt(donor, state).orElseThrow();
     Optional<EtcdMember> there = EtcdHosts.memberAt(host, state);
@@ -114,8 +117,8 @@ public final class MemberAdmission {
                 new LeftOut(
                     host.name(),
                     Code.ETCD_CA_KEY,
-                    "it needs etcd certificates, but the key that signs them (ca-key.pem) is on"
-                        + " no etcd member's host of the inventory"
+                    "it needs etcd certificates, but no etcd host in the inventory has the key that signs"
+                        + " them (ca-key.pem)"
                         + membersThatDontTell(),
                     Next.on(
                             EtcdHosts.ofVoters(spec, state).stream()

@@ -73,7 +73,7 @@ public final class MemberNames {
                     host.name()
                         + " becomes etcd member "
                         + names.get(host.name())
-                        + ". Kubespray would call it "
+                        + ". Kubespray would name it "
                         + listed
                         + (byPlace(host, spec).equals(names.get(host.name()))
                             ? ", by its position in the group etcd; kubegraft sorts the hosts by"

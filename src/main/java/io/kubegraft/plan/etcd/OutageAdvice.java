@@ -44,7 +44,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
             Stream.concat(expired.stream(), facts.stream()).toList(),
             Next.kubegraft("certs")
                 .as("lists them all")
-                .then(Next.kubegraft("certs renew").as("brings the cluster back")));
+                .then(Next.kubegraft("certs renew").as("renews them and recovers the cluster")));
   }
 
   /// Members that are started by hand in the middle of a restore may have different data.
@@ -60,8 +60,8 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
   public static Refusal unfinishedRestore(String file) {
     return new Refusal(
         Code.RESTORE,
-        "a restore has stopped the control planes, and has not ended",
-        Next.kubegraft("restore " + Shell.word(file)).as("continues it, unless it still runs"));
+        "a restore stopped the control planes, and did not finish",
+        Next.kubegraft("restore " + Shell.word(file)).as("resumes it, unless it is still running"));
   }
 
   public List<String> all() {
@@ -105,14 +105,13 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
     private String headline() {
       if (off.size() == outage.hosts().size()) {
         return toLogIn().isNone()
-            ? "the cluster can't be reached: no control plane of the inventory answers"
+            ? "the cluster can't be reached: no control plane in the inventory responds"
             : "the cluster can't be reached: kubegraft can't log in to any control plane";
       }
       if (quorumLost()) {
-        return "etcd has lost its quorum, and the API can't be read without it: "
-            + standing.get().lack();
+        return "etcd has lost quorum, so the API can't be read: " + standing.get().lack();
       }
-      return "the cluster can't be read: no control plane of the inventory answers";
+      return "the cluster can't be read: no control plane in the inventory responds";
     }
 
     private List<String> facts() {
@@ -130,8 +129,8 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
       }
       if (quorumLost() || (off.size() == outage.hosts().size() && toLogIn().isNone())) {
         facts.add(
-            "Running pods continue. Until this is fixed nothing can be changed, and failed pods"
-                + " are not started on other nodes");
+            "Running pods are not affected. Until this is fixed, nothing can be changed, and"
+                + " failed pods are not rescheduled");
       }
       return facts;
     }
@@ -187,7 +186,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
       List<String> silent = hosts.stream().filter(host -> toLogIn(List.of(host)).isNone()).toList();
       return (silent.isEmpty()
               ? Next.none()
-              : Next.words("switch on " + String.join(", ", silent) + then))
+              : Next.words("power on " + String.join(", ", silent) + then))
           .then(toLogIn(hosts));
     }
 
@@ -208,7 +207,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
             ": etcd needs "
                 + missing
                 + (missing == 1 ? " more member" : " more members")
-                + " for its quorum";
+                + " for quorum";
         return back(without, lead)
             .then(
                 Next.all(
@@ -219,7 +218,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
             .then(then)
             .then(
                 Next.kubegraft("recover")
-                    .as("only if the lost members can't come back: goes on with what is left"));
+                    .as("only if the lost members can't come back: recovers from what survives"));
       }
       if (off.size() == outage.hosts().size()) {
         return back(off, ", or fix the network").then(then);

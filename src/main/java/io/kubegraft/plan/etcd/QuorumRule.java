@@ -60,7 +60,7 @@ public final class QuorumRule {
     }
     EtcdMember newcomer = found.get();
     if (!newcomer.learner()) {
-      return Optional.of(named(newcomer) + " is not a learner: it already has a vote");
+      return Optional.of(named(newcomer) + " is not a learner: it is already a voter");
     }
     if (isUnstarted(newcomer)) {
       return Optional.of(named(newcomer) + " has never started");
@@ -84,7 +84,7 @@ public final class QuorumRule {
               .formatted(named(newcomer), String.join(", ", newcomer.peerUrls()), peerUrl));
     }
     if (!newcomer.learner() && !isUnstarted(newcomer)) {
-      return Optional.of(named(newcomer) + " has a vote: kubegraft does not remove it");
+      return Optional.of(named(newcomer) + " is a voter: kubegraft does not remove it");
     }
     return oneClusterAndLeader(state).or(() -> quorumLacks(state, EtcdShape.of(state)));
   }
@@ -184,7 +184,7 @@ public final class QuorumRule {
       return Optional.of(
           state.clusterIds().isEmpty()
               ? "no member reports a cluster ID"
-              : "members answer with several cluster IDs: "
+              : "members report several cluster IDs: "
                   + state.clusterIds().stream().sorted().collect(Collectors.joining(", ")));
     }
     long leaders = state.voters().stream().filter(EtcdMember::leader).count();

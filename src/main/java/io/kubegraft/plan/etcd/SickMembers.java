@@ -20,10 +20,10 @@ import java.util.Optional;
 /// Which members of etcd are not well, on which hosts, and what to do about each.
 public final class SickMembers {
   public static final Next DEFRAG =
-      Next.kubegraft("defrag").as("gives unused space back, and clears the alarm NOSPACE");
+      Next.kubegraft("defrag").as("frees unused space, and clears the NOSPACE alarm");
   public static final Next DEEP =
       Next.kubegraft("status --deep")
-          .as("tells whether a member's data are lost, damaged or different");
+          .as("shows whether a member's data is lost, corrupt or inconsistent");
 
   private final ClusterSpec spec;
   private final ClusterState state;
@@ -85,7 +85,7 @@ public final class SickMembers {
           who + " was added and never started",
           new EtcdCommands(state)
               .ctl("member remove " + member.id())
-              .as("only if nobody is about to start this member"));
+              .as("only if no one is about to start this member"));
     }
     String how = member.answers() ? member.health().inWords() : "down: " + why(member);
     return host.map(name -> new Sick(who + " is " + how, back(name)))
@@ -120,7 +120,7 @@ public final class SickMembers {
             .isPresent();
     return on
         ? new EtcdCommands(state).start(host).then(DEEP)
-        : Next.words("switch on " + host)
+        : Next.words("power on " + host)
             .then(
                 Next.kubegraft("remove " + host + " --offline")
                     .as("instead, if " + host + " is dead"));
@@ -142,7 +142,7 @@ public final class SickMembers {
       case NOSPACE -> DEFRAG;
       case CORRUPT ->
           etcd.ctl(host, "endpoint hashkv --cluster -w table")
-              .as("shows whose data differ: stop that member, and rename its folder `member`")
+              .as("shows whose data differs: stop that member, and rename its `member` directory")
               .then(etcd.ctl(host, "alarm disarm").as("afterwards, on another member"))
               .then(DEEP);
     };

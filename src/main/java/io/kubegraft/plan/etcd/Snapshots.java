@@ -38,8 +38,7 @@ public final class Snapshots {
         section,
         spec,
         state,
-        "a backup before members are added; taken after the hosts of all new members passed their"
-            + " checks",
+        "a snapshot before members are added; taken after all new members' hosts pass their checks",
         checked);
   }
 

@@ -73,7 +73,7 @@ public final class StackedLane {
                       .add(
                           graft.name(),
                           new EtcdAction.TakeBack(member.peerUrls().getFirst()),
-                          "an earlier join left it; it never had a vote",
+                          "left over from an earlier join; it was never a voter",
                           List.of(StepList.of(filled, graft.name())))));
     }
     for (Graft graft : grafts) {

@@ -22,7 +22,7 @@ public final class VersionRule {
   /// @param agreed etcd's cluster version: that of its oldest member, some seconds later
   public static Optional<String> mayRun(EtcdState state, Optional<Minor> agreed, Version to) {
     if (agreed.isEmpty()) {
-      return Optional.of("etcd does not tell its cluster version");
+      return Optional.of("etcd does not report its cluster version");
     }
     if (!to.minor().equals(agreed.get()) && !to.minor().equals(agreed.get().next())) {
       return Optional.of(

@@ -42,7 +42,7 @@ public final class VoterCount {
             Code.ETCD_EVEN,
             path.end().noSaferInWords()
                 + members.stream()
-                    .map(out -> ". Left out: " + Problem.on(out.host(), out.what()))
+                    .map(out -> ". Skipped: " + Problem.on(out.host(), out.what()))
                     .collect(Collectors.joining()),
             (members.isEmpty() ? odd(healthy) : Next.all(members.stream().map(LeftOut::next)))
                 .then(
@@ -64,7 +64,7 @@ public final class VoterCount {
     Next fewer =
         healthy.size() > 1
             ? Next.words(
-                "name one host less, for example not %s: etcd keeps %s voters"
+                "name one host fewer, for example omit %s: etcd keeps %s voters"
                     .formatted(host(healthy.getLast()), voters + 1))
             : leavers.part() == RemovalRequest.Part.ETCD
                 ? Next.none()
@@ -72,12 +72,12 @@ public final class VoterCount {
                     .as(
                         "adds NEW, a host of the group "
                             + EtcdHosts.group(beforeAndAfter.before())
-                            + ", before the old one leaves");
+                            + ", before the old one is removed");
     // One voter bears no failure, and there would be no second copy of the data.
     return voters > 2
         ? fewer.then(
             Next.words(
-                "or remove one member more: %s voters bear as many failures as %s"
+                "or remove one more member: %s voters tolerate as many failures as %s"
                     .formatted(voters - 1, voters)))
         : fewer;
   }

@@ -154,11 +154,11 @@ final class Admission {
             new LeftOut(
                 host.name(),
                 Code.ENDPOINT,
-                "it can't become a control plane yet: the cluster's API has no address of its own"
-                    + " (controlPlaneEndpoint), only that of "
+                "it can't become a control plane yet: the cluster has no control plane endpoint"
+                    + " (controlPlaneEndpoint), only the address of "
                     + state.api().coordinator(),
                 Next.kubegraft("endpoint api.example.org:6443")
-                    .as("with a name or virtual address that leads to the API servers")
+                    .as("with a DNS name or virtual IP for the API servers")
                     .thenPlan()));
   }
 
@@ -222,7 +222,8 @@ final class Admission {
               Next.words(NetworkSetup.withKubespray(host))
                   .then(
                       Next.kubegraft("plan --accept-daemonset " + daemonSet)
-                          .as("if the node can do without this pod, as without a monitor")));
+                          .as(
+                              "if the node does not need this pod, for example a monitoring agent")));
         });
     return as;
   }
@@ -278,7 +279,7 @@ final class Admission {
     return new LeftOut(
         host.name(),
         rows.getFirst().code().orElseThrow(),
-        "it is not fit to join:\n"
+        "it failed the preflight checks:\n"
             + rows.stream().map(FitnessRow::inWords).collect(Collectors.joining("\n")),
         Next.all(rows.stream().map(FitnessRow::next)));
   }
@@ -332,7 +333,7 @@ final class Admission {
   private HostFacts looked(String host) {
     return state
         .facts(host)
-        .orElseThrow(() -> new IllegalArgumentException(host + " was not looked at"));
+        .orElseThrow(() -> new IllegalArgumentException(host + " was not inspected"));
   }
 
   /// Whom the host must not be the same as: every live node, and the other newcomers.

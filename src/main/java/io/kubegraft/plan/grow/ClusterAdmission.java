@@ -126,7 +126,7 @@ final class ClusterAdmission {
         .flatMap(use -> SingleEndpoint.trouble(state, use))
         // With one control plane there is nowhere else to ask.
         .filter(_ -> !controlPlanes.isEmpty() || state.api().servers().size() > 1)
-        .ifPresent(trouble -> notes.add(new Note("the cluster's endpoint " + trouble)));
+        .ifPresent(trouble -> notes.add(new Note("the control plane endpoint " + trouble)));
     return notes;
   }
 
@@ -137,13 +137,13 @@ final class ClusterAdmission {
         .map(first ->
             new Refusal(
                 Code.API_REFUSED,
-                "in a dry run the API server refuses %s, which this run needs: %s%s"
+                "in a dry run the API server rejects %s, which this run needs: %s%s"
                     .formatted(
                         first.what(),
                         first.why(),
                         found.refused().stream()
                             .skip(1)
-                            .map(other -> "\nIt also refuses " + other.what())
+                            .map(other -> "\nIt also rejects " + other.what())
                             .collect(Collectors.joining())),
                 whoRefuses(first.why()).thenPlan()));
   }
@@ -151,7 +151,7 @@ final class ClusterAdmission {
   private static Next whoRefuses(String answer) {
     if (answer.contains("webhook")) {
       return Next.kubectl("get validatingwebhookconfigurations,mutatingwebhookconfigurations")
-          .then(Next.words("repair that webhook, or take this object out of its rules"));
+          .then(Next.words("repair that webhook, or exclude this object from its rules"));
     }
     return answer.contains("quota")
         ? Next.kubectl("-n kube-system describe resourcequota").then(Next.words("raise that quota"))

@@ -57,7 +57,7 @@ final class Notes {
         .api()
         .silent()
         .forEach((host, why) ->
-            list.add(new Note("control plane " + host + " does not answer: " + why)));
+            list.add(new Note("control plane " + host + " does not respond: " + why)));
     notes.values().forEach(text -> list.add(new Note(text)));
     list.addAll(EtcdNotes.of(spec, state, scope));
     return list;

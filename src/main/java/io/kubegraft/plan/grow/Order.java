@@ -186,8 +186,8 @@ final class Order {
 
   private static String whyCertificates(Graft graft, EtcdAction.Certificates action) {
     return graft.member().isPresent()
-        ? "etcd members accept only certificates of the cluster's etcd CA; existing certificates"
-            + " are not changed"
+        ? "etcd members accept only certificates signed by the cluster's etcd CA; existing"
+            + " certificates are not changed"
         : "its API server needs it to connect to etcd"
             + action.links().keySet().stream()
                 .findFirst()

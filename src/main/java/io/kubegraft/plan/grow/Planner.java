@@ -246,7 +246,7 @@ public final class Planner {
             .filter(out -> of.stream().anyMatch(host -> host.name().equals(out.host())))
             .map(out -> Problem.on(out.host(), out.what()))
             .collect(Collectors.joining("; "));
-    return missing.isEmpty() ? "" : ". Left out: " + missing;
+    return missing.isEmpty() ? "" : ". Skipped: " + missing;
   }
 
   private SortedSet<String> opens(List<Step> steps) {

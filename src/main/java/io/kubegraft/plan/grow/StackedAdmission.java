@@ -25,8 +25,7 @@ final class StackedAdmission {
           new LeftOut(
               host.name(),
               Code.ETCD_STACKED,
-              "it is a control plane, and kubeadm runs etcd beside each API server, but etcd has no"
-                  + " member there",
+              "it is a control plane of a cluster with stacked etcd, but etcd has no member there",
               Next.kubegraft("remove " + host.name()).as("then add it again").thenApply()));
     }
     return Minor.in(state.api().version()).filter(it -> it.compareTo(LEARNERS) < 0).isPresent()
@@ -36,8 +35,8 @@ final class StackedAdmission {
                 Code.ETCD_STACKED,
                 "it can't become a control plane: kubeadm "
                     + state.api().version()
-                    + " gives a new etcd member its vote before it runs, which can stop the whole"
-                    + " cluster; from 1.29 on it does not",
+                    + " adds a new etcd member as a voter before it runs, which can stop the whole cluster;"
+                    + " this is fixed in 1.29",
                 Next.without(host.name()).as("all hosts except this one")))
         : Optional.empty();
   }
@@ -51,8 +50,8 @@ final class StackedAdmission {
             new LeftOut(
                 host.name(),
                 Code.ETCD_STACKED,
-                "etcd still lists a voting member at its address, and the host has no data of it: it"
-                    + " was installed anew. That member must leave first",
+                "etcd still lists a voting member at its address, but the host has no data for it: it"
+                    + " was reinstalled. That member must be removed first",
                 Next.kubegraft("remove " + host.name() + " --offline").thenApply()));
   }
 }

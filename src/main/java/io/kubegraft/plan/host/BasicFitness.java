@@ -67,7 +67,7 @@ final class BasicFitness {
     String donor = expectations.donor().map(Donor::name).orElse("");
     return facts.firewalls().stream()
         .map(unit -> {
-          String found = unit + " is on";
+          String found = unit + " is enabled";
           if (donors.isEmpty()) {
             return FitnessRow.mendable("firewall", found, "off", new Mend.StopFirewall(unit));
           }
@@ -133,7 +133,7 @@ final class BasicFitness {
         Integer.toString(facts.cpus()),
         wanted,
         Code.HOST_SIZE,
-        Next.words("give the machine " + expectations.host() + " " + least + " processors"));
+        Next.words("give the machine " + expectations.host() + " " + least + " CPUs"));
   }
 
   static FitnessRow memory(HostFacts facts, Expectations expectations) {
@@ -182,8 +182,7 @@ final class BasicFitness {
                 Next.words(
                     "install these commands on "
                         + expectations.host()
-                        + " by hand: kubegraft knows only the package managers apt-get, dnf, yum"
-                        + " and zypper")));
+                        + " manually: kubegraft supports only the package managers apt-get, dnf, yum and zypper")));
   }
 
   private static List<String> wantedTools(Expectations expectations) {

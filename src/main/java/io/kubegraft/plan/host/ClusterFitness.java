@@ -122,7 +122,7 @@ final class ClusterFitness {
     if (error > CLOCK_LIMIT_MILLIS && facts.network().nameless().isPresent()) {
       return FitnessRow.fit(
           "clock",
-          "not measured yet: sudo is too slow until the host knows its own name",
+          "not measured yet: sudo is too slow until the host can resolve its own name",
           wanted + ", measured again after that");
     }
     if (error > CLOCK_LIMIT_MILLIS) {

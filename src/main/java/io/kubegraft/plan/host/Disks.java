@@ -62,7 +62,7 @@ final class Disks {
                 .as("mount the data disk at " + folder.mount() + ", in /etc/fstab too")
                 .then(
                     Next.on(expectations.host(), "mkdir -p " + path)
-                        .as("instead, if the system's disk shall hold it"))));
+                        .as("alternatively, to keep it on the root disk"))));
   }
 
   private static FitnessRow free(
@@ -82,7 +82,7 @@ final class Disks {
         Next.on(
                 expectations.host(),
                 "du -xh --max-depth=2 " + top(facts, path) + " | sort -h | tail")
-            .as("free some space: this shows the largest folders"));
+            .as("free some space: this shows the largest directories"));
   }
 
   /// Where its file system begins; du stays in it.

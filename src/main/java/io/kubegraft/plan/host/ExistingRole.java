@@ -39,7 +39,7 @@ public record ExistingRole(
       units.add("kubelet");
     }
     if (member) {
-      as.add("a member of etcd");
+      as.add("an etcd member");
       // kubeadm's own runs in a static pod, and has no unit.
       if (!found.manifests().contains("etcd.yaml")) {
         units.add("etcd");

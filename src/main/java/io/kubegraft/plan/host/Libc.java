@@ -106,7 +106,7 @@ public final class Libc {
 
   private static Next otherwise(String host) {
     return Next.kubegraft("plan --donor HOST")
-        .as("HOST: a node whose programs run on " + host)
+        .as("HOST: a node whose binaries run on " + host)
         .then(Next.without(host).as("or without this host"));
   }
 }

@@ -195,7 +195,7 @@ public enum OsFamily {
               grubArgument(argument) + " && grub2-mkconfig -o /boot/grub2/grub.cfg && reboot");
       case FLATCAR, OTHER ->
           Next.words(
-              "add `" + argument + "` to the command line of " + host + "'s kernel, reboot it");
+              "add `" + argument + "` to the command line of " + host + "'s kernel, and reboot it");
     };
   }
 }

@@ -57,7 +57,7 @@ public final class OwnName {
         .map(name ->
             FitnessRow.mendable(
                 "own name",
-                name + " has no address on the host itself: sudo waits for DNS at every call",
+                name + " does not resolve on the host itself: every sudo call waits for DNS",
                 "a line for it in /etc/hosts",
                 new Mend.OwnName(name)));
   }

@@ -33,7 +33,8 @@ final class Ports {
       return FitnessRow.fit("ports", "free", words);
     }
     if (ours && ETCD.stream().noneMatch(taken::containsKey)) {
-      return FitnessRow.fit("ports", "used by this node's own programs: " + numbers(taken), words);
+      return FitnessRow.fit(
+          "ports", "used by this node's own components: " + numbers(taken), words);
     }
     StringBuilder found = new StringBuilder();
     taken.forEach((port, by) ->
@@ -50,9 +51,9 @@ final class Ports {
                         " or sport = :", taken.keySet().stream().map(String::valueOf).toList())
                     + " )\"")
             .as(
-                "shows the program; stop it only if nobody needs it"
+                "shows the process; stop it only if nothing needs it"
                     + (taken.keySet().equals(Set.of(Node.KUBELET_PORT))
-                        ? ". If it is openssl, another run still copies files: try again when that has ended"
+                        ? ". If it is openssl, another run is still copying files: retry when that has finished"
                         : "")));
   }
 

@@ -43,7 +43,7 @@ final class Remains {
           "leftovers",
           UniqueIdentity.isNode(facts, expectations)
               ? "it is a node of this cluster"
-              : "of this cluster: its join will be continued",
+              : "of this cluster: its join will be resumed",
           WANTED);
     }
     if (found.ca().isPresent()) {
@@ -106,8 +106,8 @@ final class Remains {
             units
                 + (atWork.size() == 1 ? " runs on " : " run on ")
                 + host
-                + ": don't change the host if a cluster uses it. To add it here, take it out of"
-                + " that cluster first, with that cluster's tools, and stop "
+                + ": don't change the host if a cluster uses it. To add it here, first remove it from"
+                + " that cluster, with that cluster's tools, and stop "
                 + units
                 + " there")
         .then(Next.kubegraft("check " + host).as("then shows which files are left to move"));
@@ -142,7 +142,7 @@ final class Remains {
             + String.join(" ", folders)
             + "; do [ ! -e $f ] || mv $f $f.$(date +%F-%H%M%S); done");
     Next next =
-        Next.on(host, commands).as("if nobody needs the files: they are renamed, not deleted");
+        Next.on(host, commands).as("if no one needs the files: they are renamed, not deleted");
     return kubelet
         ? next.then(Next.on(host, "kubeadm reset -f").as("unmounts the volumes of old pods"))
         : next;

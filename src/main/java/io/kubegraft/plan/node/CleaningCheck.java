@@ -15,10 +15,10 @@ public final class CleaningCheck {
   public static Optional<String> objection(
       Leftovers found, boolean pods, String caFingerprint, boolean etcdLeaves) {
     if (found.etcdData() && !etcdLeaves) {
-      return Optional.of("there are data of an etcd member in /var/lib/etcd");
+      return Optional.of("there is etcd member data in /var/lib/etcd");
     }
     if (found.ca().isEmpty() && pods) {
-      return Optional.of("pods run there, and no file tells which cluster they belong to");
+      return Optional.of("pods are running there, and no file shows which cluster they belong to");
     }
     return found
         .ca()

@@ -54,8 +54,9 @@ public final class ComparisonNote {
     bySiblings.forEach((siblings, lacking) -> sentences.add(sentence(siblings, lacking)));
     if (!sentences.isEmpty()) {
       sentences.add(
-          "To bring them, set kubegraft_extra_files, kubegraft_extra_packages or additional_sysctl"
-              + " in the inventory. Later, `kubegraft status --deep` lists all that is missing");
+          "To add them, set kubegraft_extra_files, kubegraft_extra_packages or"
+              + " additional_sysctl in the inventory. Later, `kubegraft status --deep` lists"
+              + " everything that is missing");
     }
     if (!unknown.isEmpty()) {
       sentences.add(
@@ -72,7 +73,7 @@ public final class ComparisonNote {
     silent.removeAll(comparison.answered());
     return String.join(" and ", comparison.answered())
         + (comparison.answered().size() == 1 ? " has" : " both have")
-        + (silent.isEmpty() ? "" : " (" + String.join(", ", silent) + " did not answer)");
+        + (silent.isEmpty() ? "" : " (" + String.join(", ", silent) + " did not respond)");
   }
 
   private static String sentence(String siblings, Map<String, List<HostItem>> lacking) {

@@ -69,7 +69,7 @@ public final class CopyWays {
     return closed.entrySet().stream()
         .map(way ->
             new Note(
-                "%s can't reach %s on port %d, the kubelet's (a firewall?). Until it can, programs and images go through this machine, which takes longer"
+                "%s can't reach %s on port %d, the kubelet's (a firewall?). Until it can, binaries and images are relayed through this machine, which is slower"
                     .formatted(way.getKey(), String.join(", ", way.getValue()), PORT)))
         .toList();
   }

@@ -49,14 +49,14 @@ public record DrainObstacles(
                 without.entrySet().stream()
                     .limit(Many.ALL_UP_TO)
                     .map(each ->
-                        "while %s is away, the other nodes have no room for %s"
+                        "while %s is drained, the other nodes have no capacity for %s"
                             .formatted(
                                 each.getKey(), Many.names(PodInfo.workloads(each.getValue()))))
                     .collect(Collectors.joining("\n")),
-                Next.words("add a node first, or take fewer at once")
+                Next.words("add a node first, or drain fewer at a time")
                     .then(
                         Next.applyWith("--accept-pending")
-                            .as("if these pods may wait (Pending) meanwhile"))));
+                            .as("if these pods may stay Pending in the meantime"))));
   }
 
   public List<Refusal> deadWebhooks(Code code) {
@@ -101,7 +101,7 @@ public record DrainObstacles(
   public List<Note> notes() {
     return webhooks.stream()
         .filter(this::isSilentInADrain)
-        .map(hook -> new Note(inWords(hook) + ". Its selectors say which pods"))
+        .map(hook -> new Note(inWords(hook) + ". Its selectors determine which pods"))
         .toList();
   }
 }

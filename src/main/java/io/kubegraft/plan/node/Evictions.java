@@ -49,7 +49,7 @@ public final class Evictions {
     List<Objection> objections = new ArrayList<>();
     if (!eviction.unmanaged() && !unmanaged.isEmpty()) {
       objections.add(
-          new Objection("no controller would create these pods again: " + unmanaged, "--force"));
+          new Objection("no controller would recreate these pods: " + unmanaged, "--force"));
     }
     if (!eviction.scratch() && !scratch.isEmpty()) {
       objections.add(

@@ -63,7 +63,7 @@ record ExtraPaths(String host, List<String> paths, NodeModel donor) {
     if (!stays.isEmpty()) {
       notes.add(
           new Note(
-              "kubegraft does not copy these files in the folders of %s from %s: %s. A key, or a"
+              "kubegraft does not copy these files in the directories of %s from %s: %s. A key, or a"
                       .formatted(
                           VARIABLE,
                           donor.host(),
@@ -82,7 +82,7 @@ record ExtraPaths(String host, List<String> paths, NodeModel donor) {
     if (!naming.isEmpty()) {
       notes.add(
           new Note(
-              "these files of %s are copied as they are, with the name or address of %s in them: %s"
+              "these files of %s are copied unchanged, and contain the name or address of %s: %s"
                   .formatted(VARIABLE, donor.host(), Many.names(naming))));
     }
     return notes;

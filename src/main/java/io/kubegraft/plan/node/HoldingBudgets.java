@@ -45,8 +45,8 @@ public final class HoldingBudgets {
         ? Optional.empty()
         : Optional.of(
             new Note(
-                "Kubernetes evicts no pod that more than one PodDisruptionBudget covers, and the"
-                    + " drain would wait in vain: "
+                "Kubernetes evicts no pod that more than one PodDisruptionBudget covers, so the drain"
+                    + " would never finish: "
                     + Many.names(
                         budgets.entrySet().stream()
                             .map(pod ->

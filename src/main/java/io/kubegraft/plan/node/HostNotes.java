@@ -46,7 +46,7 @@ public final class HostNotes {
     Expectations expectations = graft.prepare().expectations();
     if (facts.firewalls().isEmpty() && !donor.firewalls().isEmpty()) {
       texts.add(
-          "no firewall is on, but the donor has "
+          "no firewall is enabled, but the donor has "
               + String.join(" and ", donor.firewalls())
               + ". kubegraft sets up none: all ports stay open until you do");
     }
@@ -59,9 +59,9 @@ public final class HostNotes {
     }
     if (facts.hasFapolicyd() && expectations.setup().keepsFapolicyd()) {
       texts.add(
-          "fapolicyd stays on ("
+          "fapolicyd stays enabled ("
               + (donor.hasFapolicyd() ? "as on the donor" : "disable_fapolicyd is false")
-              + "). Its rules must allow the copied programs and those in containers, or they fail"
+              + "). Its rules must allow the copied binaries and those in containers, or they fail"
               + " with \"operation not permitted\"");
     }
     if (graft.node().isPresent()) {
@@ -82,7 +82,7 @@ public final class HostNotes {
     return files.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "these certificates or keys are copied as they are, but are called after %s: %s. If each host has its own, replace them afterwards"
+            "these certificates or keys are copied unchanged, but are named after %s: %s. If each host has its own, replace them afterwards"
                 .formatted(donor.host(), Many.names(files)));
   }
 
@@ -100,7 +100,7 @@ public final class HostNotes {
     }
     List<String> unset = Kernel.notSet(facts, expectations, setup.sysctls().keySet());
     if (!unset.isEmpty()) {
-      texts.add("of additional_sysctl kubegraft can't set " + String.join(", ", unset));
+      texts.add("from additional_sysctl, kubegraft can't set " + String.join(", ", unset));
     }
     setup.unusable().forEach(what -> texts.add("kubegraft does not apply " + what));
     return texts;

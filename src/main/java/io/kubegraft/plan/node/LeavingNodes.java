@@ -64,14 +64,13 @@ public final class LeavingNodes {
         : Optional.of(
             new Refusal(
                 Code.NO_ROOM,
-                "the nodes that stay have no room for "
+                "the remaining nodes have no capacity for "
                     + (without.size() == 1 ? "1 pod" : without.size() + " pods")
                     + ": "
                     + Many.names(PodInfo.workloads(without)),
-                Next.words("add a node, or remove fewer at once")
+                Next.words("add a node, or remove fewer at a time")
                     .then(
-                        Next.applyWith("--accept-pending")
-                            .as("if these pods may wait (Pending)"))));
+                        Next.applyWith("--accept-pending").as("if these pods may stay Pending"))));
   }
 
   /// Why pods of a node may not go without being asked for.
@@ -105,8 +104,7 @@ public final class LeavingNodes {
                 .add(
                     leaver.host(),
                     new RemovalAction.ForgetNode(leaver.nodeName(), leaver.isControlPlane()),
-                    "pods on a dead host can't be evicted; they are created again when its node is"
-                        + " gone",
+                    "pods on a dead host can't be evicted; they are recreated when its node is deleted",
                     List.of()));
       }
       return emptied;
@@ -120,8 +118,8 @@ public final class LeavingNodes {
                   leaver.host(),
                   new RemovalAction.Cordon(leaver.nodeName(), volumes.on(leaver.nodeName())),
                   nodes.size() == 1
-                      ? "its pods must not come back"
-                      : "all are cordoned first: pods must not move to a node that is removed, too",
+                      ? "its pods must not be rescheduled on it"
+                      : "all are cordoned first: pods must not move to another node that is being removed",
                   List.of()));
     }
     for (RemovedHost leaver : nodes) {
@@ -136,8 +134,7 @@ public final class LeavingNodes {
                   pods.isEmpty()
                       ? Disruption.none()
                       : new Disruption.Evicts(PodInfo.workloads(pods), leaver.host()),
-                  "controllers create the pods again on other nodes; PodDisruptionBudgets are"
-                      + " respected",
+                  "controllers recreate the pods on other nodes; PodDisruptionBudgets are respected",
                   cordoned));
     }
     return emptied;
@@ -224,8 +221,8 @@ public final class LeavingNodes {
           new Note(
               "no other node may run "
                   + Many.names(PodInfo.workloads(tied))
-                  + ": the node that leaves is named in the pods' nodeSelector or affinity. Their"
-                  + " next pods stay Pending until you change that"));
+                  + ": the pods' nodeSelector or affinity names the node that is being removed. Their"
+                  + " replacements stay Pending until you change that"));
     }
     return notes;
   }

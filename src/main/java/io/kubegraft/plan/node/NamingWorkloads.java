@@ -100,17 +100,17 @@ public final class NamingWorkloads {
     return Optional.of(
         new Refusal(
             Code.STILL_NEEDED,
-            "workloads name %s, and would go on asking there after the removal:%s"
+            "workloads refer to %s, and would keep connecting there after the removal:%s"
                 .formatted(
                     hosts(), Many.lines(found.stream().map(Found::inWords).distinct().toList())),
             edits()
                 .then(
                     Next.words(
-                        "where Helm, an operator or Kubespray writes this, change it there, too"))
+                        "if Helm, an operator or Kubespray manages this, change it there, too"))
                 .thenApply()
                 .then(
                     Next.applyWith("--accept-references")
-                        .as("instead, if these workloads can do without it"))));
+                        .as("alternatively, if these workloads don't need it"))));
   }
 
   /// Pods read a changed ConfigMap when they start.
@@ -144,10 +144,10 @@ public final class NamingWorkloads {
     return kubectl(it.workload(), "edit " + map.orElseGet(() -> object(it.workload())))
         .as(
             isOfEtcd(it.mention())
-                ? "the members that stay: " + String.join(",", EtcdHosts.clientUrls(change.after()))
+                ? "the remaining members: " + String.join(",", EtcdHosts.clientUrls(change.after()))
                 : it.mention().port().equals(Optional.of(HostPort.port(server)))
                     ? "the API is also at " + server
-                    : "name a host that stays");
+                    : "name a remaining host");
   }
 
   private static String object(Workload workload) {
@@ -163,7 +163,7 @@ public final class NamingWorkloads {
         ? Optional.empty()
         : Optional.of(
             new Note(
-                "these still name %s: %s"
+                "these still refer to %s: %s"
                     .formatted(
                         hosts(),
                         names(

@@ -60,7 +60,7 @@ public final class NetworkSetup {
         .map(_ ->
             out(
                 host,
-                "the group calico_rr lists it, and kubegraft can't make a route reflector of it",
+                "the group calico_rr lists it, and kubegraft can't set up route reflectors",
                 Next.words("add this host with Kubespray's cluster.yml")));
   }
 

@@ -76,7 +76,7 @@ record NodeDns(String host, Resolver own, Resolver donors, NodeModel donor) {
               host
                   + ": "
                   + (hasBlock() ? keptByAnother() : withoutTheDonorsFile())
-                  + ". Pods use the cluster's DNS; the host itself keeps its current DNS servers"
+                  + ". Pods use cluster DNS; the host itself keeps its current DNS servers"
                   + (hasBlock() ? "" : ", and can't resolve Services until Kubespray's next run")));
     }
     if (own.clients().contains(DnsClient.NETWORK_MANAGER)
@@ -103,7 +103,7 @@ record NodeDns(String host, Resolver own, Resolver donors, NodeModel donor) {
   }
 
   private String keptByAnother() {
-    return "another program manages its /etc/resolv.conf ("
+    return "another service manages its /etc/resolv.conf ("
         + (own.keeper().isEmpty() ? DnsClient.RESOLVED.program() : own.keeper())
         + "), so kubegraft does not change it";
   }
@@ -114,7 +114,7 @@ record NodeDns(String host, Resolver own, Resolver donors, NodeModel donor) {
             .filter(it -> decides(it, donors))
             .findFirst()
             .orElseGet(() -> ofDonor().findFirst().orElseThrow());
-    return "%s has the cluster's DNS in %s, but %s does not manage this host's /etc/resolv.conf"
+    return "%s has cluster DNS in %s, but %s does not manage this host's /etc/resolv.conf"
         .formatted(donor.host(), client.file(), client.program());
   }
 

@@ -166,7 +166,7 @@ public final class NodeSteps {
                 .add(
                     host.name(),
                     new Action.CopyPrograms(donor.name(), node.to().addresses().getFirst(), files),
-                    "they come while the runtime unpacks images",
+                    "they are copied while the runtime unpacks images",
                     List.of(runtime)));
   }
 
@@ -264,7 +264,7 @@ public final class NodeSteps {
                 node.ignored(state),
                 node.labels(),
                 node.taints()),
-            "the token expires after some minutes; the cluster's CA is verified",
+            "the token expires after a few minutes; the cluster CA is verified",
             before);
   }
 
@@ -281,7 +281,7 @@ public final class NodeSteps {
                         new Action.OwnName(own, HostPort.port(Endpoint.coordinator(spec, state))),
                         "as on "
                             + donor.name()
-                            + "; until it had joined, the name led to another host's API server",
+                            + "; until it joined, the name resolved to another host's API server",
                         after));
     String server = first.isPresent() ? model.kubeletServer() : node.own(model.kubeletServer());
     return steps
@@ -323,8 +323,7 @@ public final class NodeSteps {
                             .filter(_ -> dns.resolvesServices()),
                         resolver ? trial(by) : NodeTrial.SKIPPED),
                     resolver
-                        ? "the host can then resolve the cluster's names; written once the cluster's"
-                            + " DNS answers there"
+                        ? "the host can then resolve cluster names; written once cluster DNS responds there"
                         : "kubectl then works for root, as on the other control planes",
                     List.of(kubelet)))
         : Optional.empty();
@@ -351,10 +350,10 @@ public final class NodeSteps {
                     host.name()
                         + ": "
                         + unit
-                        + " is on, as on "
+                        + " is enabled, as on "
                         + donor.name()
-                        + ". kubegraft leaves it on and does not copy its rules. These ports"
-                        + " must be open: 10250 (kubelet)"
+                        + ". kubegraft leaves it enabled and does not copy its rules. These ports must be open:"
+                        + " 10250 (kubelet)"
                         + (node.controlPlane() ? ", 6443 (API server)" : "")
                         + ", node ports (30000-32767), and the ports of the pod network")));
     Map<String, String> stays = new TreeMap<>(model.settings().stays());
@@ -397,8 +396,8 @@ public final class NodeSteps {
                     .filter(taint -> !Node.isOfCondition(taint))
                     .toList(),
                 trial(by)),
-            "the node is complete only when its DaemonSet pods run"
-                + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its siblings do"),
+            "the node is ready only when its DaemonSet pods are running"
+                + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its peers do"),
             after);
   }
 

@@ -122,7 +122,7 @@ public final class PodAddresses {
 
   private String full() {
     Supply supply = podCidrs.orElseThrow();
-    return "kube-controller-manager hands out %s, and %s"
+    return "kube-controller-manager allocates from %s, and %s"
         .formatted(
             supply.what(),
             supply.free() == 0
@@ -174,7 +174,7 @@ public final class PodAddresses {
         node.host().name(),
         Code.NODE_ADDRESSES,
         "the pod network takes addresses from the node's podCIDR, and kube-controller-manager"
-            + " hands out none: it has no --allocate-node-cidrs=true",
+            + " allocates none: it has no --allocate-node-cidrs=true",
         Next.words(
                 "give kube-controller-manager --allocate-node-cidrs=true and a --cluster-cidr that"
                     + " holds the podCIDRs of all nodes, on every control plane and in"
@@ -210,7 +210,7 @@ public final class PodAddresses {
                     state.nodes().stream()
                         .filter(other -> cidrs(other).stream().anyMatch(it -> it.contains(address)))
                         .findFirst())
-                .map(other -> address + " lies in the pod CIDR of " + other.name()));
+                .map(other -> address + " is in the pod CIDR of " + other.name()));
   }
 
   private boolean isInPodRange(String address) {
@@ -228,7 +228,7 @@ public final class PodAddresses {
                 .noneMatch(range::contains))
         .findFirst()
         .map(range ->
-            "%s lies in the range of the cluster's %s, %s".formatted(address, whose, range.text()));
+            "%s is in the range of the cluster's %s, %s".formatted(address, whose, range.text()));
   }
 
   /// @param nodes those that were counted
@@ -249,7 +249,7 @@ public final class PodAddresses {
           .limit(1)
           .map(clash ->
               new Note(
-                  "%s: its further address %s; the route to that network can hide pods or Services"
+                  "%s: its additional address %s; the route to that network can shadow pods or Services"
                       .formatted(node.host().name(), clash)))
           .forEach(notes::add);
     }

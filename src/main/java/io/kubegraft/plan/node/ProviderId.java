@@ -56,13 +56,13 @@ public final class ProviderId {
             new LeftOut(
                 node.host().name(),
                 Code.NODE_PROVIDER_ID,
-                ("the kubelet of its donor %s has the provider ID %s, which names one machine,"
-                        + " and the inventory has no other one for %s")
+                ("the kubelet of its donor %s has the provider ID %s, which identifies one machine,"
+                        + " and the inventory sets no other for %s")
                     .formatted(node.donor().name(), id, node.host().name()),
                 Next.edit(
                         "host_vars/" + node.host().name() + ".yml",
                         "kubelet_custom_flags: [\"--provider-id=ID\"]")
-                    .as("the ID of this machine, beside its other flags; an empty ID for none")
+                    .as("the ID of this machine, along with its other flags; an empty ID for none")
                     .thenPlan()));
   }
 
@@ -96,7 +96,7 @@ public final class ProviderId {
     return hosts.entrySet().stream()
         .map(each ->
             new Note(
-                "%s will have no %s: what the donor's kubelet has there is true of the donor's machine"
+                "%s will have no %s: the donor's value is specific to the donor's machine"
                     .formatted(Many.names(each.getValue()), each.getKey())))
         .toList();
   }

@@ -54,8 +54,7 @@ public final class RemovalCheck {
                       .then(
                           Next.kubegraft("status")
                               .as(
-                                  "shows when the cluster has noticed, if it was just switched"
-                                      + " off"))));
+                                  "shows when the cluster has noticed, if it was just powered off"))));
     }
     Optional<HostState> seen = state.host(leaver.host());
     if (leaver.node().isEmpty()
@@ -69,9 +68,8 @@ public final class RemovalCheck {
           new LeftOut(
               leaver.host(),
               Code.REMOVAL,
-              "the inventory does not have it any more, so kubegraft can't log in to it",
-              Next.edit("the inventory", "add its line again until it is removed")
-                  .then(offline())));
+              "it is no longer in the inventory, so kubegraft can't log in to it",
+              Next.edit("the inventory", "restore its line until it is removed").then(offline())));
     }
     if (seen.orElse(HostState.notLookedAt()) instanceof HostState.Unreachable(var problem)) {
       return Optional.of(
@@ -83,7 +81,7 @@ public final class RemovalCheck {
           new LeftOut(
               leaver.host(),
               Code.ETCD_REMOVAL,
-              "a member of the second etcd, which holds the cluster's events, runs there ("
+              "a member of the events etcd cluster runs there ("
                   + HostFacts.EVENTS_ETCD
                   + "). It needs the keys that would be deleted",
               Next.on(leaver.host(), REMOVE_EVENTS_MEMBER)
@@ -123,7 +121,7 @@ public final class RemovalCheck {
                 .map(_ -> "the node is Ready"),
             leaver.member().stream()
                 .filter(member -> member.health().isHealthy())
-                .map(_ -> "its etcd member answers"))
+                .map(_ -> "its etcd member responds"))
         .findFirst();
   }
 }

@@ -42,7 +42,7 @@ public final class ServingRequest {
     }
     if (!request.usages().contains("server auth")
         || !ALLOWED_USAGES.containsAll(request.usages())) {
-      return Optional.of("it asks for the usages " + request.usages().stream().sorted().toList());
+      return Optional.of("it requests the usages " + request.usages().stream().sorted().toList());
     }
     if (request.names().isEmpty() && request.addresses().isEmpty()) {
       return Optional.of("it names no host and no address");

@@ -141,7 +141,7 @@ public final class TiedVolumes {
                     volume.claim().isPresent()
                         ? Next.kubectl("describe pv " + Shell.word(volume.name()))
                         : Next.kubectl("delete pv " + Shell.word(volume.name()))
-                            .as("no claim has it")));
+                            .as("no claim is bound to it")));
     Next move =
         leavers.offline() || all().allMatch(volume -> volume.claim().isEmpty())
             ? Next.none()
@@ -151,8 +151,8 @@ public final class TiedVolumes {
     return Optional.of(
         new Refusal(
             Code.STILL_NEEDED,
-            "no node that stays has these PersistentVolumes: their data would stay behind, and"
-                + " their pods would stay Pending or start without it:"
+            "these PersistentVolumes are on no remaining node: their data would be left behind,"
+                + " and their pods would stay Pending or start without it:"
                 + Many.lines(
                     lost.entrySet().stream()
                         .flatMap(host ->
@@ -164,8 +164,8 @@ public final class TiedVolumes {
                     Next.applyWith("--accept-volume-loss")
                         .as(
                             all().anyMatch(volume -> volume.server().isPresent())
-                                ? "if their server goes on running there, or the cluster can do without them"
-                                : "if the cluster can do without them; their data is not deleted"))));
+                                ? "if their server keeps running there, or the cluster does not need them"
+                                : "if the cluster does not need them; their data is not deleted"))));
   }
 
   /// A host that is only cleaned and added again has its volumes afterwards.
@@ -177,9 +177,9 @@ public final class TiedVolumes {
     return Optional.of(
         new Note(
             comesBack
-                ? "these PersistentVolumes have their data only if the new system has kept it: "
+                ? "these PersistentVolumes have their data only if the reinstall kept it: "
                     + volumes
-                : "these PersistentVolumes stay behind: "
+                : "these PersistentVolumes are left behind: "
                     + volumes
                     + (all().anyMatch(volume -> volume.server().isPresent())
                         ? ". Those that the host serves work only as long as it runs"

@@ -18,6 +18,7 @@ import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Problem;
+import io.kubegraft.problem.Shell;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +130,7 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
                             .as("from another machine")
                             .then(
                                 Next.words(
-                                    "here, leave it out with a pattern such as 'all:!"
+                                    "here, exclude it with a pattern such as 'all:!"
                                         + host.name()
                                         + "'")))))
         .or(() ->
@@ -139,7 +140,9 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
                     new Problem(
                         Code.NODE_NOT_READY,
                         "it can't be drained, because it is " + it.readiness(),
-                        Next.kubegraft("status"))))
+                        Next.kubectl("describe node " + Shell.word(it.name()))
+                            .as("shows why; when it is Ready:")
+                            .thenApply())))
         .or(() -> facts(host).flatMap(BootFacts::obstacle))
         .or(() ->
             outage(host)
@@ -159,11 +162,11 @@ public record RebootHosts(RebootFindings found, RebootRequest wanted) {
   Optional<String> outage(HostSpec host) {
     int voters = found.state().etcd().voters().size();
     if (isControlPlane(host) && found.state().api().servers().size() < 2) {
-      return Optional.of("the API is away while it reboots: it is the only control plane");
+      return Optional.of("the API is unavailable while it reboots: it is the only control plane");
     }
     return member(host)
         .filter(_ -> voters - 1 < EtcdState.quorum(voters))
-        .map(_ -> "the API is away while it reboots: etcd has no quorum without it")
+        .map(_ -> "the API is unavailable while it reboots: etcd has no quorum without it")
         .or(() ->
             found
                 .endpoint()

@@ -115,7 +115,7 @@ public final class RebootPlan {
             refusals.add(
                 new Refusal(
                     Code.REBOOT,
-                    host.name() + ": the command of an earlier --run still runs",
+                    host.name() + ": the command of an earlier --run is still running",
                     Next.on(host.name(), "systemctl status kubegraft-run --no-pager")
                         .then(Next.words("wait for it, or use the same --run again")))));
     // What has made one host unfit half way may do the same to the next.
@@ -177,8 +177,8 @@ public final class RebootPlan {
       refusals.add(
           new Refusal(
               Code.REBOOT,
-              "none of these hosts is a node or a member of etcd",
-              Next.kubegraft("status")));
+              "none of these hosts is a node or an etcd member",
+              Next.kubegraft("status").as("lists them; name one of those")));
     }
     BrokenDaemonSets.unknown(
             state,
@@ -197,7 +197,7 @@ public final class RebootPlan {
             refusals.add(
                 new Refusal(
                     Code.REBOOT,
-                    "the upgrade of node " + node.name() + " has not ended",
+                    "the upgrade of node " + node.name() + " is not finished",
                     Next.kubegraft(
                         "upgrade --to "
                             + Shell.word(node.labels().getOrDefault(TurnAction.LABEL, ""))))));
@@ -220,7 +220,8 @@ public final class RebootPlan {
                         new Refusal(
                             Code.ETCD_UNFINISHED_MEMBER,
                             "etcd member " + it.name() + " is still a learner",
-                            Next.kubegraft("status"))));
+                            Next.kubegraft("status")
+                                .as("shows the command that finishes adding it"))));
     return Stream.concat(
             etcd.stream(), new ApiSoundness(spec, state, List.of()).beforeGrowing().stream())
         .toList();
@@ -233,7 +234,7 @@ public final class RebootPlan {
                 section.add(
                     host.name(),
                     new RebootAction.Return(hosts.round(host), duties(host)),
-                    "an earlier run has told it to reboot",
+                    "an earlier run started its reboot",
                     List.of()))
             .toList();
     return Stream.concat(
@@ -250,7 +251,7 @@ public final class RebootPlan {
                     host,
                     new TurnAction.Check(
                         state.api().version(), List.copyOf(nodeNames(wave)), command),
-                    "you asked for it (--check)",
+                    "requested with --health-check",
                     before)))
         .orElse(before);
   }
@@ -269,7 +270,7 @@ public final class RebootPlan {
               section.add(
                   name,
                   new TurnAction.Cordon(host.nodeName(), TurnAction.REBOOT),
-                  "its pods must not come back before it is ready",
+                  "its pods must not return before it is ready",
                   last));
     }
     if (node.isPresent()) {
@@ -282,11 +283,11 @@ public final class RebootPlan {
                   pods.isEmpty()
                       ? Disruption.none()
                       : new Disruption.Evicts(PodInfo.workloads(pods), name),
-                  "its pods are created again on other nodes",
+                  "its pods are recreated on other nodes",
                   last));
     }
     if (wanted.command().isPresent()) {
-      last = List.of(section.add(name, wanted.command().get(), "you asked for it (--run)", last));
+      last = List.of(section.add(name, wanted.command().get(), "requested with --run", last));
     }
     List<String> others =
         hosts.isControlPlane(host)
@@ -301,7 +302,7 @@ public final class RebootPlan {
             name,
             new RebootAction.Reboot(wanted.round(), perhaps, duties(host), others),
             new Restarts(perhaps ? Restarts.SYSTEM_IF_REQUIRED : Restarts.SYSTEM, name),
-            hosts.facts(host).flatMap(BootFacts::required).orElse("you asked for it"),
+            hosts.facts(host).flatMap(BootFacts::required).orElse("requested"),
             last);
     return cordons ? uncordon(host, wave, List.of(rebooted)) : rebooted;
   }
@@ -332,7 +333,7 @@ public final class RebootPlan {
             broken,
             wanted.daemonSets().stream().sorted().toList(),
             trial),
-        "the next wave begins only when this one serves again",
+        "the next wave starts only when this one is back in service",
         after);
   }
 
@@ -342,7 +343,7 @@ public final class RebootPlan {
     if (waves.size() > 1) {
       notes.add(
           new Note(
-              "the waves, in their order: "
+              "the waves, in order: "
                   + waves.stream()
                       .limit(Many.LINES)
                       .map(wave -> Many.names(wave.stream().map(HostSpec::name).toList()))
@@ -355,10 +356,10 @@ public final class RebootPlan {
     if (!done.isEmpty()) {
       notes.add(
           new Note(
-              "this continues an earlier run, and does not reboot " + Many.names(done) + " again",
+              "this resumes an earlier run, and does not reboot " + Many.names(done) + " again",
               List.of(),
               Next.kubectl("-n kube-system delete configmap kubegraft-reboot")
-                  .as("only to begin anew")));
+                  .as("only to start over")));
     }
     Map<String, List<String>> told = new LinkedHashMap<>();
     BiConsumer<String, String> tell =
@@ -386,7 +387,7 @@ public final class RebootPlan {
                   .filter(it ->
                       hosts.node(host).filter(node -> node.addresses().contains(it)).isPresent())
                   .map(it ->
-                      "clients that know only controlPlaneEndpoint ("
+                      "clients that use only controlPlaneEndpoint ("
                           + it
                           + ") have no API while it reboots"))
           .ifPresent(what -> tell.accept(host.name(), what));

@@ -13,7 +13,7 @@ final class Findings {
   static String inWords(Found found) {
     return switch (found) {
       case Found.Silent(String why) -> why;
-      case Found.Shut(String why, _) -> "up, but it can't be looked at: " + why;
+      case Found.Shut(String why, _) -> "up, but it can't be inspected: " + why;
       case Found.Read(EtcdRemains remains) -> remains(remains);
     };
   }

@@ -67,7 +67,7 @@ public record Recovery(
                 Code.CERTIFICATES_EXPIRED,
                 "etcd's certificates have expired, which looks like a lost quorum:"
                     + Many.lines(expired),
-                Next.kubegraft("certs renew").as("brings all members back that are on")));
+                Next.kubegraft("certs renew").as("recovers all members that are powered on")));
   }
 
   public static Recovery of(ClusterSpec spec, EtcdSurvey survey) {
@@ -132,9 +132,8 @@ public record Recovery(
         return Optional.of(
             new Refusal(
                 Code.CLUSTER_UNREACHABLE,
-                "no control plane and no etcd host of the inventory answers, so nothing can be"
-                    + " found out",
-                Next.words("switch on " + String.join(", ", survey.hosts().keySet()))));
+                "no control plane or etcd host in the inventory responds, so the state is unknown",
+                Next.words("power on " + String.join(", ", survey.hosts().keySet()))));
       }
       List<Map.Entry<String, EtcdSurvey.Found.Shut>> shut = survey.shut().toList();
       if (!shut.isEmpty()) {
@@ -143,7 +142,7 @@ public record Recovery(
                 Code.RECOVERY,
                 Many.names(shut.stream().map(Map.Entry::getKey).toList())
                     + (shut.size() == 1 ? " is" : " are")
-                    + " up, but can't be looked at. A member with all data may run there: "
+                    + " up, but can't be inspected. A member with all the data may be running there: "
                     + shut.getFirst().getValue().why(),
                 Next.all(shut.stream().map(entry -> entry.getValue().toLogIn()))
                     .then(Next.kubegraft("recover"))));
@@ -163,7 +162,7 @@ public record Recovery(
           .map(entry ->
               new Refusal(
                   Code.ETCD_STACKED,
-                  "etcd runs %s on %s; kubegraft can only recover an etcd that is a service of its host"
+                  "etcd runs %s on %s; kubegraft can only recover an etcd that runs as a systemd service"
                       .formatted(entry.getValue().otherwise().orElseThrow(), entry.getKey()),
                   Next.words(
                       "follow https://etcd.io/docs/latest/op-guide/recovery/ and"
@@ -174,7 +173,7 @@ public record Recovery(
       return new Refusal(
           Code.RECOVERY,
           host
-              + ": etcd's write-ahead log is in a folder of its own, "
+              + ": etcd's write-ahead log is in a separate directory, "
               + wal
               + "; kubegraft can't recover that",
           Next.words("follow https://etcd.io/docs/latest/op-guide/recovery/"));
@@ -193,7 +192,7 @@ public record Recovery(
                 Code.RECOVERY,
                 "etcd on "
                     + entry.getKey()
-                    + " runs, but it is empty: it is a new one, without the cluster's data",
+                    + " is running, but it is empty: it is a new one, without the cluster's data",
                 Next.on(
                         entry.getKey(),
                         "systemctl stop etcd && mv %s/member %s/member.empty"
@@ -219,14 +218,14 @@ public record Recovery(
         return refused(
             new Refusal(
                 Code.RECOVERY,
-                "etcd has its quorum, so there is nothing to recover",
+                "etcd has quorum, so there is nothing to recover",
                 Next.kubegraft("status")
                     .as("shows what is wrong")
                     .then(
                         backup
                             .map(it ->
                                 Next.kubegraft("restore " + Shell.word(it.file()))
-                                    .as("takes it back to that backup"))
+                                    .as("restores the cluster from that backup"))
                             .orElse(Next.none()))));
       }
       return new Recovery(
@@ -236,7 +235,7 @@ public record Recovery(
     private Refusal startThem(List<String> hosts) {
       return new Refusal(
           Code.RECOVERY,
-          "the quorum can come back without any loss: "
+          "quorum can be regained without data loss: "
               + Many.names(hosts)
               + (hosts.size() == 1 ? " has its data" : " have their data")
               + ", and etcd needs "
@@ -254,7 +253,7 @@ public record Recovery(
                                   : "systemctl start etcd; journalctl -u etcd -n 50")))
               .then(
                   Next.kubegraft("status")
-                      .as("if the data of one are damaged, move its folder aside and recover")));
+                      .as("if a member's data is corrupt, move its directory aside and recover")));
     }
 
     private Recovery fromMember(Map<String, EtcdRemains> alive, Optional<BackupContents> backup) {
@@ -268,7 +267,7 @@ public record Recovery(
         return refused(
             new Refusal(
                 Code.RECOVERY,
-                "which of %s has the newest data is not known: %s can't tell its revision"
+                "it is not known which of %s has the newest data: %s can't report its revision"
                     .formatted(Many.names(List.copyOf(alive.keySet())), Many.names(unknown)),
                 Next.all(unknown.stream().map(host -> toTellItsRevision(host, alive)))
                     .then(Next.kubegraft("recover"))));
@@ -293,11 +292,11 @@ public record Recovery(
           notes.add(
               new Note(
                   it.file()
-                      + " is not used, because a member has its data. To go back to it, use `kubegraft restore` afterwards")));
+                      + " is not used, because a member has its data. To restore it, use `kubegraft restore`"
+                      + " afterwards")));
       notes.add(
           new Note(
-              "writes of the last moments that only reached the lost members are gone; all others"
-                  + " are kept"));
+              "the last writes are lost if they reached only the lost members; all others are kept"));
       return open(
           new RecoverySteps(spec, survey, best.getKey()).alone(),
           best.getKey(),
@@ -311,8 +310,9 @@ public record Recovery(
           Optional.ofNullable(alive.get(host)).flatMap(EtcdRemains::member);
       return member.filter(EtcdRemains.Member::opensSnapshots).isPresent()
           ? Next.on(host, "df -h " + member.map(EtcdRemains.Member::folder).orElseThrow())
-              .as("there must be room for a second copy of etcd's database")
-          : Next.words("put the etcdutl of etcd's release into /usr/local/bin on " + host);
+              .as("there must be space for a second copy of etcd's database")
+          : Next.words(
+              "install etcdutl from the matching etcd release in /usr/local/bin on " + host);
     }
 
     private Recovery fromSnapshot() {
@@ -353,7 +353,8 @@ public record Recovery(
               "everything that was written after %s (revision %s) is lost"
                   .formatted(taken, revision)),
           new Note(
-              "after the run, restart the kubelet on every node, so that it reads the cluster anew: systemctl restart kubelet"));
+              "after the run, restart the kubelet on every node, so that it relists: systemctl"
+                  + " restart kubelet"));
     }
 
     private Optional<Recovery> fromBackup(BackupContents backup) {
@@ -369,7 +370,7 @@ public record Recovery(
                   .forEach(it ->
                       notes.add(
                           new Note(
-                              "%s has a newer snapshot, of %s: without --backup it is used"
+                              "%s has a newer snapshot, from %s: without --backup it is used"
                                   .formatted(host, it.taken())))));
       return newerAside(taken)
           .map(this::refused)
@@ -407,16 +408,16 @@ public record Recovery(
             return new Refusal(
                 Code.RECOVERY,
                 entry.getKey()
-                    + " has newer data than any snapshot: an earlier recovery has kept them in "
+                    + " has newer data than any snapshot: an earlier recovery kept it in "
                     + aside
                     + " (last written "
                     + entry.getValue().written()
                     + ")",
                 Next.on(entry.getKey(), "cp -a " + aside + "/member " + folder + "/")
-                    .then(Next.kubegraft("recover").as("uses them"))
+                    .then(Next.kubegraft("recover").as("uses it"))
                     .then(
                         Next.on(entry.getKey(), "mv " + aside + " " + folder + ".damaged")
-                            .as("instead, if they are damaged")));
+                            .as("alternatively, if it is corrupt")));
           });
     }
 
@@ -426,15 +427,15 @@ public record Recovery(
               .anyMatch(remains -> remains.data().filter(EtcdRemains.Data::learner).isPresent());
       String lead =
           learner
-              ? "the only member that is left is a learner, which has no vote and may lack data"
-              : "no member that can be reached has its data";
+              ? "the only surviving member is a learner, which does not vote and may lack data"
+              : "no reachable member has its data";
       if (!withSnapshots.isEmpty()) {
         return new Refusal(
             Code.RECOVERY,
             lead
                 + ", and no snapshot on "
                 + Many.names(withSnapshots)
-                + " could be opened: each is damaged, or etcdutl is missing there",
+                + " could be opened: each is corrupt, or etcdutl is missing there",
             Next.on(
                     withSnapshots.getFirst(),
                     "etcdutl snapshot status $(ls -t /var/backups/kubegraft/*.db"
@@ -449,7 +450,7 @@ public record Recovery(
           (survey.silent().isEmpty()
                   ? Next.none()
                   : Next.words(
-                      "bring back the disk of one of " + Many.names(survey.silent()) + ", or"))
+                      "recover the disk of one of " + Many.names(survey.silent()) + ", or"))
               .then(
                   Next.words(
                       "copy a snapshot from elsewhere to /var/backups/kubegraft/etcd-old.db on a"
@@ -464,16 +465,15 @@ public record Recovery(
         all.addFirst(
             new Note(
                 Many.names(away)
-                    + " must be off for good. If the members there ever come back together while"
-                    + " they can't reach "
+                    + " must stay off permanently. If the members there ever start together while they can't reach "
                     + home
-                    + ", they are the old cluster again, with the old data, and whoever still uses"
-                    + " them does not notice. Erase their disks before you switch them on"));
+                    + ", they form the old cluster again, with the old data, and their clients won't"
+                    + " notice. Erase their disks before you power them on"));
       }
       if (!signs) {
         all.add(
             new Note(
-                "the key of etcd's CA (ca-key.pem) is not on "
+                "the etcd CA key (ca-key.pem) is not on "
                     + home
                     + ". The cluster can be recovered without it, but no etcd member and no control"
                     + " plane can be added until the key is back"));

@@ -43,7 +43,7 @@ final class RecoverySteps {
             .add(
                 home,
                 new RecoveryAction.CopyData(member.folder()),
-                "the copy stays as it is, whatever happens",
+                "the copy is never modified",
                 List.of());
     List<Step> before = standAside(List.of(copied));
     Step alone =
@@ -61,8 +61,7 @@ final class RecoverySteps {
                         .flatMap(EtcdRemains::data)
                         .flatMap(EtcdRemains.Data::revision)
                         .orElse(0L)),
-                "it has the newest data of all members that can be reached; with one member its own"
-                    + " vote is the quorum",
+                "it has the newest data of all reachable members; a single member is its own quorum",
                 before);
     return follow(List.of(alone), false);
   }
@@ -71,7 +70,7 @@ final class RecoverySteps {
     return restored(
         snapshot.path(),
         snapshot.revision().orElse(0L),
-        "it is the newest snapshot that is in order",
+        "it is the newest valid snapshot",
         List.of());
   }
 
@@ -83,7 +82,7 @@ final class RecoverySteps {
                 home,
                 new BackupAction.Send(
                     backup.file(), backup.manifest().id(), backup.snapshotBytes()),
-                "you asked for it (--backup)",
+                "requested with --backup",
                 List.of());
     return restored(
         BackupAction.SNAPSHOT, backup.manifest().revision(), "it is the backup's", List.of(sent));
@@ -102,7 +101,7 @@ final class RecoverySteps {
                     member.folder(),
                     path,
                     revision),
-                "no member's data are left, and " + why,
+                "no member has its data, and " + why,
                 standAside(after));
     return follow(List.of(restored), true);
   }
@@ -153,7 +152,7 @@ final class RecoverySteps {
                 new RecoveryAction.Follow(
                     nodeName(entry.getKey()), List.of(member.clientUrl()), anew),
                 new Restarts(Restarts.API_SERVER, entry.getKey()),
-                "it still asks members of the old cluster",
+                "it still uses members of the old cluster",
                 after);
       }
     }
@@ -172,14 +171,14 @@ final class RecoverySteps {
     return new Refusal(
         Code.RECOVERY,
         host
-            + ": there is no room for a copy of "
+            + ": there is no space for a copy of "
             + folder
             + ": it needs "
             + Sizes.inWords(needed)
             + ", and "
             + Sizes.inWords(free)
-            + " can be used for it. Without a copy nothing is done to a surviving member's data",
+            + " is available. A surviving member's data is never changed without a copy",
         Next.on(host, "df -h " + folder.substring(0, Math.max(1, folder.lastIndexOf('/'))))
-            .then(Next.kubegraft("recover").as("when there is room")));
+            .then(Next.kubegraft("recover").as("when there is space")));
   }
 }

@@ -209,7 +209,7 @@ public final class Removal {
                 + unknown.stream().map(this::memberOfAnother).collect(Collectors.joining())
                 + left.stream()
                     .map(member ->
-                        "; etcd has a dead member whose host the inventory does not have: %s at %s"
+                        "; etcd has a dead member whose host is not in the inventory: %s at %s"
                             .formatted(member.name(), String.join(", ", member.peerUrls())))
                     .collect(Collectors.joining()),
             Next.all(
@@ -224,7 +224,7 @@ public final class Removal {
     return state.etcd().members().stream()
         .filter(member -> member.name().equals(name))
         .flatMap(member -> EtcdHosts.hostOf(member, spec, state).stream())
-        .map(host -> "; the etcd member that is called " + name + " is on " + host.name())
+        .map(host -> "; the etcd member named " + name + " is on " + host.name())
         .collect(Collectors.joining());
   }
 
@@ -242,7 +242,7 @@ public final class Removal {
           new Refusal(
               Code.REMOVAL,
               "no control plane would be left",
-              Next.words("leave one of them out, or add another control plane first")));
+              Next.words("keep one of them, or add another control plane first")));
     }
     boolean through =
         all.stream()
@@ -252,7 +252,7 @@ public final class Removal {
         ? Optional.of(
             new Refusal(
                 Code.REMOVAL,
-                "no API server answers but that of %s, which is to be removed%s"
+                "the only API server that responds is on %s, which is to be removed%s"
                     .formatted(state.api().coordinator(), silent()),
                 Next.kubegraft("status").as("shows the others")))
         : Optional.empty();
@@ -274,8 +274,8 @@ public final class Removal {
         : Optional.of(
             new Refusal(
                 Code.ETCD_STACKED,
-                "kubeadm runs etcd beside each API server, which asks no other member: it can't leave"
-                    + " alone",
+                "with stacked etcd, each API server uses only its local member, so the member can't"
+                    + " be removed alone",
                 Next.applyWith("--role all").as("removes the whole control plane")));
   }
 
@@ -377,9 +377,9 @@ public final class Removal {
             new Refusal(
                 Code.VIRTUAL_ADDRESS,
                 leaver.host()
-                    + " has the API's address "
+                    + " holds the API's virtual IP "
                     + address
-                    + ", and no other control plane is seen to have keepalived or kube-vip for it",
+                    + ", and no other control plane was found to run keepalived or kube-vip for it",
                 Next.words(
                         "move "
                             + address
@@ -389,7 +389,7 @@ public final class Removal {
                                 .filter(node -> !node.equals(leaver.nodeName()))
                                 .sorted()
                                 .collect(Collectors.joining(", "))
-                            + "), or set keepalived up there")
+                            + "), or set up keepalived there")
                     .thenApply()));
   }
 }

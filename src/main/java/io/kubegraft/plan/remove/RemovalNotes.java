@@ -87,14 +87,14 @@ final class RemovalNotes {
             .map(host ->
                 "make sure that "
                     + host
-                    + " is switched on and installed anew: it is added again. If its old system"
-                    + " still exists elsewhere, keep that switched off")
+                    + " is powered on and reinstalled: it is added again. If its old system still exists"
+                    + " elsewhere, keep that powered off")
             .orElseGet(() ->
                 "make sure that "
                     + Many.names(names)
                     + (names.size() == 1 ? " is" : " are")
-                    + " switched off: pods that still run there would run twice, and its kubelet"
-                    + " would register the node again"));
+                    + " powered off: pods that still run there would run twice, and its kubelet would"
+                    + " register the node again"));
   }
 
   /// Whether the endpoint's name is known to lead to nodes, or to the host that asks, and to

@@ -114,8 +114,7 @@ final class JoinedPlans {
             step.host(),
             step.after(),
             Disruption.none(),
-            "only checked: it lists these members already. Its certificate is made again if it"
-                + " lacks a name",
+            "only checked: it already lists these members. Its certificate is reissued if it lacks a name",
             step.action())
         : step;
   }

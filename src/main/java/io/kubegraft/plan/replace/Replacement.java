@@ -116,7 +116,7 @@ public final class Replacement {
     return Optional.of(
         new Refusal(
             Code.REMOVAL,
-            "%s is in the cluster already, as %s: it can't take the place of %s"
+            "%s is already in the cluster, as %s: it can't replace %s"
                 .formatted(newcomer, inWords(host.get(), state), gone),
             Next.kubegraft("remove " + gone + (old.offline() ? " --offline" : ""))
                 .as("only removes " + gone)
@@ -152,7 +152,7 @@ public final class Replacement {
       words.add(isControlPlane(host, state) ? "a control plane" : "a worker");
     }
     if (EtcdHosts.hasVoter(host, state)) {
-      words.add("a member of etcd");
+      words.add("an etcd member");
     }
     return String.join(" and ", words);
   }
@@ -237,7 +237,7 @@ public final class Replacement {
             Code.REMOVAL,
             "only the API server of "
                 + state.api().coordinator()
-                + " answers, and it can't be removed through itself. "
+                + " responds, and it can't be removed through itself. "
                 + newcomer
                 + " must be in service first",
             Next.only(newcomer, even ? "--accept-even" : "")

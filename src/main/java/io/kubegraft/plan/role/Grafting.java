@@ -33,7 +33,7 @@ public final class Grafting {
                 + (member.name().isEmpty() ? member.id() : member.name())
                 + " on "
                 + memberHosts.getOrDefault(member.id(), "an unknown host")
-                + " is a learner: it has no vote yet");
+                + " is a learner: it does not vote yet");
       }
     }
     return unfinished;

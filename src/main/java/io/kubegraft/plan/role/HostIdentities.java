@@ -59,8 +59,8 @@ public final class HostIdentities {
             Code.ADDRESS_UNKNOWN,
             "it has no ip in the inventory, and its own addresses ("
                 + own
-                + ") don't tell which one the node must use: one that no other host has, in the"
-                + " network of the other nodes",
+                + ") don't show which one the node must use: one that no other host has, in the other"
+                + " nodes' network",
             Next.edit(host.origin().toString(), "add ip=ADDRESS to " + host.name())));
   }
 

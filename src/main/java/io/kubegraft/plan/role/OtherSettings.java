@@ -61,7 +61,7 @@ public final class OtherSettings {
             new Note(
                 Many.names(entry.getValue())
                     + (entry.getValue().size() == 1 ? " gets" : " get")
-                    + " the settings of the donor, and the inventory has others: "
+                    + " the donor's settings, which differ from the inventory's: "
                     + entry.getKey()
                     + "; Kubespray's next run applies them"))
         .toList();

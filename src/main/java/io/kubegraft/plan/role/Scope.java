@@ -15,7 +15,7 @@ public record Scope(Optional<Set<String>> limit, Optional<String> donor, Accepte
   ///   if they are in order (`--approve-serving-csr`)
   /// @param daemonSets `namespace/name` of those whose pods newcomers may go without
   ///   (`--accept-daemonset`)
-  /// @param skipTrial whether newcomers go into service untried (`--skip-trial`)
+  /// @param skipTrial whether newcomers go into service untried (`--skip-smoke-test`)
   public record Accepted(
       boolean evenVoters, boolean servingCertificates, Set<String> daemonSets, boolean skipTrial) {
     public static final Accepted NOTHING = new Accepted(false, false, Set.of());

@@ -45,7 +45,7 @@ public final class ApiImpact {
         .filter(node -> restarted.contains(node.name()))
         .map(node ->
             impact(
-                "down for the clients of %s, which leads only to %s, while that API server restarts"
+                "down for the clients of %s, which points only to %s, while that API server restarts"
                     .formatted(state.settings().controlPlaneEndpoint().orElse(""), node.name())))
         .stream()
         .toList();

@@ -166,7 +166,8 @@ public final class WorkloadImpacts {
     add(
         Kind.DEGRADED,
         workload,
-        "only one pod is ready: the run stops there unless a second one gets ready, or --accept-downtime names the workload");
+        "only one pod is ready: the run stops there unless a second one becomes ready, or"
+            + " --accept-downtime names the workload");
   }
 
   /// By its node selector, its affinity, or a volume that no other node has.

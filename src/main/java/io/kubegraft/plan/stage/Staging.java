@@ -60,7 +60,7 @@ public final class Staging {
     whole
         .notes()
         .forEach(note ->
-            notes.add(new Note("for the real run: " + note.sentence(), note.lines(), note.next())));
+            notes.add(new Note("for the full run: " + note.sentence(), note.lines(), note.next())));
     SortedSet<String> opens = new TreeSet<>(steps.hosts());
     if (!opens.isEmpty()) {
       opens.add(state.api().coordinator());
@@ -77,9 +77,7 @@ public final class Staging {
           }
           if (leavers.contains(host)
               || StagedHosts.isInCluster(spec.host(host).orElseThrow(), state)) {
-            notes.add(
-                new Note(
-                    host + " is not staged: the cluster has it as a node or as a member of etcd"));
+            notes.add(new Note(host + " is not staged: it is already a node or an etcd member"));
           } else {
             newHost(host, own, state.api().version());
           }
@@ -104,7 +102,7 @@ public final class Staging {
         section.add(
             host,
             new StageAction.Begin(version, paths),
-            "so that what is outdated later, or never needed, can be deleted",
+            "so that outdated or unneeded files can be deleted later",
             List.of());
     keep(section, early, List.of(begin), version);
   }
@@ -183,7 +181,7 @@ public final class Staging {
           new Note(
               "only "
                   + first.version()
-                  + " is staged; the real run brings each later version when its turn comes"));
+                  + " is staged; the full run copies each later version when it is needed"));
     }
   }
 
@@ -191,7 +189,7 @@ public final class Staging {
     List<Step> all = new ArrayList<>();
     for (Step step : own) {
       if (step.disruptsSomething()) {
-        throw new IllegalArgumentException("the cluster would notice " + step.id());
+        throw new IllegalArgumentException("the cluster would be affected by " + step.id());
       }
       List<Step> after =
           step.after().stream().flatMap(id -> Stream.ofNullable(kept.get(id))).toList();

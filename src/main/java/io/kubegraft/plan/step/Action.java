@@ -512,7 +512,7 @@ public sealed interface Action
     public String inWords() {
       return "write "
           + Stream.of(
-                  resolver ? "/etc/resolv.conf (the cluster's DNS first)" : "",
+                  resolver ? "/etc/resolv.conf (cluster DNS first)" : "",
                   dnsClients.stream().map(DnsClient::file).collect(Collectors.joining(" and ")),
                   kubeconfig ? "/root/.kube/config" : "")
               .filter(what -> !what.isEmpty())
@@ -611,7 +611,7 @@ public sealed interface Action
 
     @Override
     public String inWords() {
-      return "let " + inLine() + " lead to the host itself, in /etc/hosts";
+      return "make " + inLine() + " resolve to the host itself, in /etc/hosts";
     }
   }
 
@@ -640,7 +640,10 @@ public sealed interface Action
 
     @Override
     public String inWords() {
-      return "start an nginx at 127.0.0.1:" + port + " that leads to " + String.join(", ", servers);
+      return "start an nginx at 127.0.0.1:"
+          + port
+          + " that proxies to "
+          + String.join(", ", servers);
     }
   }
 

@@ -39,7 +39,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "take a snapshot, restore it there for a trial, and write it encrypted to %s, with the keys and settings of %s%s"
+      return "take a snapshot, test-restore it there, and write it encrypted to %s, with the keys and configuration of %s%s"
           .formatted(
               folder,
               Many.names(hosts),
@@ -61,7 +61,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "bring the snapshot of %s (%s)".formatted(file, Sizes.inWords(bytes));
+      return "upload the snapshot of %s (%s)".formatted(file, Sizes.inWords(bytes));
     }
   }
 
@@ -77,7 +77,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "restore it beside the member's data, with its revision raised by " + bump;
+      return "restore it next to the member's data, with its revision bumped by " + bump;
     }
   }
 
@@ -133,7 +133,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "stop etcd, move its data aside, and put the restored data in their place";
+      return "stop etcd, move its data aside, and put the restored data in its place";
     }
   }
 
@@ -218,7 +218,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "wait until its kubelet stays up, and its pods of cluster DNS and of replaced DaemonSets are ready";
+      return "wait until its kubelet stays up, and its cluster DNS and replaced DaemonSet pods are ready";
     }
 
     @Override
@@ -250,7 +250,7 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public String inWords() {
-      return "delete the mark by which this restore is continued";
+      return "delete the marker that is used to resume this restore";
     }
   }
 }

@@ -35,7 +35,8 @@ public sealed interface CertificateAction extends Action {
     }
 
     String inWords() {
-      return path + (answer.isPresent() ? ", as its CA has answered" : ", for " + days + " days");
+      return path
+          + (answer.isPresent() ? ", signed by its external CA" : ", for " + days + " days");
     }
   }
 
@@ -117,7 +118,8 @@ public sealed interface CertificateAction extends Action {
     @Override
     default List<PlannedFile> writes() {
       return batch().items().stream()
-          .map(item -> new PlannedFile(item.path(), "kubegraft", "with a key made on the host", 0))
+          .map(item ->
+              new PlannedFile(item.path(), "kubegraft", "with a key generated on the host", 0))
           .toList();
     }
   }
@@ -228,12 +230,12 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     public String inWords() {
-      return "sign %s anew, with the same key, for %d days".formatted(ca.path(), days);
+      return "reissue %s with the same key, for %d days".formatted(ca.path(), days);
     }
 
     @Override
     public List<PlannedFile> writes() {
-      return List.of(new PlannedFile(ca.path(), "kubegraft", "valid for longer", 0));
+      return List.of(new PlannedFile(ca.path(), "kubegraft", "with a later expiry date", 0));
     }
   }
 
@@ -285,7 +287,8 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     public String inWords() {
-      return "make a key for %s, and write the request %s (%s)".formatted(path, file, subject);
+      return "generate a key for %s, and write the signing request %s (%s)"
+          .formatted(path, file, subject);
     }
   }
 }

@@ -22,7 +22,8 @@ public sealed interface CompanionAction extends UpgradeAction {
 
   /// The way on where one can't go along.
   static Next keep(Companion companion) {
-    return Next.applyWith("--keep " + companion).as("leaves " + companion.title() + " as it is");
+    return Next.applyWith("--keep " + companion)
+        .as("keeps " + companion.title() + " at its current version");
   }
 
   /// One member of etcd.
@@ -48,7 +49,7 @@ public sealed interface CompanionAction extends UpgradeAction {
 
     @Override
     public String inWords() {
-      return "restart etcd as " + to + "; the old one comes back if it does not start";
+      return "restart etcd as " + to + "; roll back if it does not start";
     }
   }
 
@@ -72,7 +73,7 @@ public sealed interface CompanionAction extends UpgradeAction {
 
     @Override
     public String inWords() {
-      return "restart containerd as " + to + "; the old one comes back if it does not start";
+      return "restart containerd as " + to + "; roll back if it does not start";
     }
   }
 
@@ -124,9 +125,9 @@ public sealed interface CompanionAction extends UpgradeAction {
 
     @Override
     public String inWords() {
-      return "give Deployment coredns the image "
+      return "update Deployment coredns to the image "
           + source
-          + "; the old one comes back if its pods do not get ready";
+          + "; roll back if its pods do not become ready";
     }
   }
 }

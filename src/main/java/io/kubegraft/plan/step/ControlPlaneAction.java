@@ -151,7 +151,7 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public String inWords() {
-      return "run here: " + command + (in ? " in " : " out ") + nodeName + " " + server;
+      return "run locally: " + command + (in ? " in " : " out ") + nodeName + " " + server;
     }
   }
 
@@ -165,7 +165,7 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public String inWords() {
-      return "make a certificate for the API server that also names " + name;
+      return "issue an API server certificate that also names " + name;
     }
 
     @Override
@@ -203,7 +203,7 @@ public sealed interface ControlPlaneAction extends Action {
           + servers.keySet().stream().sorted().collect(Collectors.joining(", "))
           + " to "
           + endpoint
-          + ", if the API answers there";
+          + ", if the API responds there";
     }
 
     @Override

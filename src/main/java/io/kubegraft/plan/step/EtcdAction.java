@@ -39,7 +39,7 @@ public sealed interface EtcdAction extends Action {
 
     @Override
     public String inWords() {
-      return "take a snapshot of etcd from %s into %s, and check its hash and revision"
+      return "take an etcd snapshot from %s into %s, and check its hash and revision"
           .formatted(member, folder);
     }
   }
@@ -86,7 +86,10 @@ public sealed interface EtcdAction extends Action {
         for (String end : List.of(".pem", "-key.pem")) {
           files.add(
               new PlannedFile(
-                  folder + "/" + pair + end, signer, "made for this host, signed by etcd's CA", 0));
+                  folder + "/" + pair + end,
+                  signer,
+                  "issued for this host, signed by the etcd CA",
+                  0));
         }
       }
       links.forEach((link, target) ->
@@ -96,7 +99,7 @@ public sealed interface EtcdAction extends Action {
 
     @Override
     public String inWords() {
-      return "make etcd certificates " + String.join(", ", pairs) + ", signed on " + signer;
+      return "issue etcd certificates " + String.join(", ", pairs) + ", signed on " + signer;
     }
 
     @Override
@@ -200,8 +203,7 @@ public sealed interface EtcdAction extends Action {
           + name
           + " ("
           + peerUrl
-          + ") to etcd as a learner, start it, wait until it"
-          + " has all data";
+          + ") to etcd as a learner, start it, wait until it has caught up";
     }
 
     @Override

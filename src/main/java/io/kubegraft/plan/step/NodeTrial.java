@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /// The trial of a node by a pod, before the node takes workloads.
 ///
-/// @param wanted false with `--skip-trial`
+/// @param wanted false with `--skip-smoke-test`
 /// @param sibling what the node is compared with; empty if there is no other node
 public record NodeTrial(boolean wanted, Optional<Sibling> sibling) {
   public static final NodeTrial SKIPPED = new NodeTrial(false, Optional.empty());
@@ -21,7 +21,7 @@ public record NodeTrial(boolean wanted, Optional<Sibling> sibling) {
   /// As the end of a sentence.
   public String inWords() {
     return wanted
-        ? "; try it with a pod" + sibling.map(it -> ", and one on " + it.host()).orElse("")
-        : "; no trial (--skip-trial)";
+        ? "; smoke-test it with a pod" + sibling.map(it -> ", and one on " + it.host()).orElse("")
+        : "; no smoke test (--skip-smoke-test)";
   }
 }

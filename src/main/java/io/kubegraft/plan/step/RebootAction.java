@@ -49,7 +49,7 @@ public sealed interface RebootAction extends Action {
 
     @Override
     public String inWords() {
-      return "run there, for up to " + seconds + " s: " + command;
+      return "run on the host, for up to " + seconds + " s: " + command;
     }
   }
 
@@ -65,7 +65,7 @@ public sealed interface RebootAction extends Action {
 
     @Override
     public String inWords() {
-      return "reboot" + (ifRequired ? " if that is required then" : "") + "; " + duties.inWords();
+      return "reboot" + (ifRequired ? " if it is required then" : "") + "; " + duties.inWords();
     }
   }
 

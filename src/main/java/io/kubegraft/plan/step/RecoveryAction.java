@@ -22,7 +22,7 @@ public sealed interface RecoveryAction extends Action {
 
     @Override
     public String inWords() {
-      return "stop etcd for good, and move its data, if there is any, out of " + folder;
+      return "stop etcd permanently, and move its data, if any, out of " + folder;
     }
   }
 
@@ -36,7 +36,7 @@ public sealed interface RecoveryAction extends Action {
 
     @Override
     public String inWords() {
-      return "stop etcd, and copy " + folder + " beside itself";
+      return "stop etcd, and copy " + folder + " to a sibling directory";
     }
   }
 
@@ -53,7 +53,7 @@ public sealed interface RecoveryAction extends Action {
 
     @Override
     public String inWords() {
-      return "make " + name + " a cluster of one, with all its data";
+      return "make " + name + " a single-member cluster, with all its data";
     }
   }
 
@@ -71,7 +71,7 @@ public sealed interface RecoveryAction extends Action {
 
     @Override
     public String inWords() {
-      return "restore %s (revision %s) as a new cluster of one, %s"
+      return "restore %s (revision %s) as a new single-member cluster, %s"
           .formatted(snapshot, revision, name);
     }
   }

@@ -163,7 +163,7 @@ public sealed interface RemovalAction extends Action {
     @Override
     public String inWords() {
       return "stop etcd, and delete its data, configuration and "
-          + (nodeStays ? "the keys of the member" : "keys");
+          + (nodeStays ? "the member's keys" : "keys");
     }
   }
 
@@ -202,7 +202,7 @@ public sealed interface RemovalAction extends Action {
     public String inWords() {
       return "delete node "
           + nodeName
-          + " without contacting its host, and wait for its pods to go";
+          + " without contacting its host, and wait for its pods to be deleted";
     }
 
     @Override
@@ -232,7 +232,7 @@ public sealed interface RemovalAction extends Action {
 
     @Override
     public String inWords() {
-      return "remove containers, volumes and configuration of Kubernetes from the host";
+      return "remove Kubernetes containers, volumes and configuration from the host";
     }
   }
 
@@ -246,7 +246,7 @@ public sealed interface RemovalAction extends Action {
 
     @Override
     public String inWords() {
-      return "delete the programs, images and settings that were staged";
+      return "delete the staged binaries, images and configuration";
     }
   }
 }

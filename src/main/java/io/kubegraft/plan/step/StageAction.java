@@ -23,7 +23,7 @@ public sealed interface StageAction extends Action {
 
     @Override
     public String inWords() {
-      return "note which files the host gets, in " + Staged.FILES;
+      return "record which files the host gets, in " + Staged.FILES;
     }
   }
 
@@ -104,7 +104,7 @@ public sealed interface StageAction extends Action {
 
     @Override
     public String inWords() {
-      return "note that the host is staged for " + version;
+      return "record that the host is staged for " + version;
     }
   }
 }

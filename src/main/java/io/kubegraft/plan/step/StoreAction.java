@@ -22,7 +22,7 @@ public sealed interface StoreAction extends Action {
 
     @Override
     public String inWords() {
-      return "drop the history of all keys";
+      return "compact the history of all keys";
     }
   }
 
@@ -39,7 +39,7 @@ public sealed interface StoreAction extends Action {
       return "defragment "
           + name
           + (stopped ? " while it is stopped" : " while it runs")
-          + "; if it leads, another member takes over first";
+          + "; if it is the leader, another member takes over first";
     }
   }
 
@@ -65,7 +65,7 @@ public sealed interface StoreAction extends Action {
 
     @Override
     public String inWords() {
-      return "clear the alarm NOSPACE if there is room now, and prove it by a write";
+      return "clear the NOSPACE alarm if there is space now, and verify it with a write";
     }
   }
 
@@ -95,7 +95,7 @@ public sealed interface StoreAction extends Action {
           + name
           + " ("
           + peerUrl
-          + ") to etcd as a learner, start its pod, wait until it has all data";
+          + ") to etcd as a learner, start its pod, wait until it has caught up";
     }
   }
 

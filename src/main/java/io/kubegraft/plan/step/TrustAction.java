@@ -53,7 +53,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "note in ConfigMap %s that the %s %s stays"
+      return "record in ConfigMap %s that the %s %s is kept"
           .formatted(Rotation.configMap(what), back ? "old" : "new", what.inWords());
     }
   }
@@ -70,9 +70,9 @@ public sealed interface TrustAction extends Action {
     @Override
     public String inWords() {
       return (own.equals(donor)
-              ? "make a new " + what.inWords()
+              ? "generate a new " + what.inWords()
               : "copy the new " + what.inWords() + " from " + donor.host())
-          + ", beside "
+          + ", next to "
           + own.key();
     }
 
@@ -106,15 +106,16 @@ public sealed interface TrustAction extends Action {
     @Override
     public String inWords() {
       return switch (stage) {
-        case KEYS, TRUST -> "begin round 1: all trust both";
-        case USE -> "begin round 2, if round 1 is finished everywhere";
-        case TOKENS -> "go on with the holders of tokens";
+        case KEYS, TRUST -> "start round 1: everything trusts both";
+        case USE -> "start round 2, if round 1 is finished everywhere";
+        case TOKENS -> "continue with the token holders";
         case READY -> "check that round 2 is finished everywhere, and stop";
-        case SERVE -> "begin round 3; from here on there is no way back";
-        case DROP, TIDY -> "check that nothing depends on the one that goes; it can't come back";
-        case RENAME -> "go on with the name that Kubespray gives the key";
-        case LATE -> "note that it has ended without " + Many.names(absent);
-        case FORGET -> "note that it is finished everywhere";
+        case SERVE -> "start round 3; from here on, no rollback is possible";
+        case DROP, TIDY ->
+            "check that nothing depends on the one that will be dropped; this can't be undone";
+        case RENAME -> "continue with the name that Kubespray gives the key";
+        case LATE -> "record that it finished without " + Many.names(absent);
+        case FORGET -> "record that it is finished everywhere";
       };
     }
 
@@ -216,7 +217,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String headline() {
-      return "put the longer CA in the place of each copy" + readers.inWords();
+      return "replace each copy with the extended CA" + readers.inWords();
     }
 
     @Override
@@ -272,7 +273,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "evict the pods whose service account has a role, within their budgets";
+      return "evict the pods whose service account has a role, within their disruption budgets";
     }
   }
 
@@ -285,7 +286,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "give new tokens to the Secrets that have one of the key that goes";
+      return "issue new tokens for the Secrets that have one from the key that will be dropped";
     }
   }
 
@@ -300,7 +301,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "store every encrypted object again, if etcd has one of another key";
+      return "rewrite every encrypted object, if etcd has any with another key";
     }
   }
 
@@ -313,7 +314,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public String inWords() {
-      return "delete the copies beside " + own.key();
+      return "delete the copies next to " + own.key();
     }
   }
 

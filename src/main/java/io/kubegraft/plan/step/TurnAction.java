@@ -133,7 +133,7 @@ public sealed interface TurnAction extends Action {
 
     @Override
     public String inWords() {
-      return String.join(" ", "run here: " + command, version, String.join(" ", nodes)).strip();
+      return String.join(" ", "run locally: " + command, version, String.join(" ", nodes)).strip();
     }
   }
 }

@@ -85,7 +85,7 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return "bring the programs and images of "
+      return "copy the binaries and images of "
           + version
           + " from "
           + folder
@@ -142,7 +142,7 @@ public sealed interface UpgradeAction extends Action
       String version, Stream<ReleasedFile> files, String from) {
     return files
         .map(file ->
-            new PlannedFile(folder(version) + "/" + file.name(), from, "as it is", file.bytes()))
+            new PlannedFile(folder(version) + "/" + file.name(), from, "unchanged", file.bytes()))
         .toList();
   }
 
@@ -161,7 +161,7 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return "take ETCD_ENABLE_V2 out of /etc/etcd.env, and restart etcd; not if that API has keys";
+      return "remove ETCD_ENABLE_V2 from /etc/etcd.env, and restart etcd, unless the v2 store has keys";
     }
   }
 
@@ -191,7 +191,7 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return "bring the API server, controller manager and scheduler to "
+      return "upgrade the API server, controller manager and scheduler to "
           + version
           + " ("
           + kubeadm
@@ -244,12 +244,12 @@ public sealed interface UpgradeAction extends Action
     public String inWords() {
       return (pauseFlagIn.isEmpty()
               ? ""
-              : "take --pod-infra-container-image out of "
+              : "remove --pod-infra-container-image from "
                   + String.join(", ", pauseFlagIn)
                   + ", and ")
           + "restart the kubelet as "
           + version
-          + "; the old one comes back if it does not start";
+          + "; roll back if it does not start";
     }
   }
 
@@ -263,7 +263,7 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return "ask you whether to go on to " + version;
+      return "ask whether to continue to " + version;
     }
   }
 }

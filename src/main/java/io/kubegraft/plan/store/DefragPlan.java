@@ -103,19 +103,20 @@ public final class DefragPlan {
         section.add(
             found.host(first),
             Snapshots.of(first),
-            "every member's database is written anew",
+            "every member's database is rewritten",
             List.of());
     last =
         section.add(
             found.host(first),
             new StoreAction.Compact(),
-            "old versions of objects take space, too",
+            "old revisions of objects take space, too",
             List.of(last));
     Set<Note> notes = new LinkedHashSet<>();
     if (!full && found.sizes().values().stream().anyMatch(StoreSize::nearsQuota)) {
       notes.add(
           new Note(
-              "a compaction writes before it frees, and so near the quota that can raise the alarm NOSPACE. Then this run stops: run it again at once"));
+              "a compaction writes before it frees space, so near the quota it can raise the"
+                  + " NOSPACE alarm. If it does, this run stops: run it again immediately"));
     }
     down.forEach(member ->
         notes.add(
@@ -140,16 +141,20 @@ public final class DefragPlan {
                           : List.of(Restarts.ETCD),
                       found.host(member))
                   : Disruption.none(),
-              "it has " + Sizes.inWords(found.size(member)),
+              "its size is " + Sizes.inWords(found.size(member)),
               List.of(last));
       if (large && !stopped) {
         notes.add(
             new Note(
-                "requests wait while a member is defragmented, some 10 s for each GB, and controllers may restart. It is stopped instead only if there are three or more, and its host has etcdutl"));
+                "requests block while a member is defragmented, for about 10 s per GB, and"
+                    + " controllers may restart. A member is stopped instead only if there are three or"
+                    + " more, and its host has etcdutl"));
       } else if (stopped && data.inPod()) {
         notes.add(
             new Note(
-                "a control plane asks only the member beside it, and stops with it: the leases of controller manager and scheduler move to another host. If that takes over 40 s, its node is NotReady meanwhile"));
+                "a control plane uses only its local member, and stops with it: the controller"
+                    + " manager and scheduler leases move to another host. If that takes over 40 s, its"
+                    + " node is NotReady in the meantime"));
       }
     }
     if (full) {
@@ -176,7 +181,8 @@ public final class DefragPlan {
                     plane,
                     new BackupAction.Serve(true),
                     new Restarts(Restarts.KUBELET, plane),
-                    "controllers have ended again and again, and it would start them only in minutes",
+                    "controllers have crashed repeatedly, and it would restart them only after a back-off"
+                        + " of minutes",
                     List.of(last));
       }
     }
@@ -195,7 +201,7 @@ public final class DefragPlan {
       return Optional.of(
           new Refusal(
               Code.ETCD_UNHEALTHY,
-              "every member must answer and vote, and %s is %s"
+              "every member must be a responding voter, and %s is %s"
                   .formatted(
                       member.name().isEmpty() ? member.id() : member.name(),
                       member.learner() ? "a learner" : member.health().inWords()),

@@ -105,7 +105,7 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
                       state.nodes(),
                       state.daemonSets(),
                       state.hosts()),
-                  "a backup before the members change",
+                  "a snapshot before the members change",
                   last)
               .stream()
               .toList();
@@ -157,20 +157,20 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
               section,
               new BackupAction.Serve(true),
               new Restarts(List.of(Restarts.KUBELET, Restarts.API_SERVER), host.name()),
-              "its API server asks only this member",
+              "its API server uses only this member",
               last);
     }
     add(
         section,
         new StoreAction.Rebuilt(Optional.of(host.nodeName()).filter(_ -> data.inPod())),
         Disruption.none(),
-        "its old data stay on the host until you delete them",
+        "its old data stays on the host until you delete it",
         last);
     List<Note> notes =
         !data.inPod() && old.filter(EtcdMember::answers).isPresent()
             ? List.of(
                 new Note(
-                    "API servers may remember what this member has told them, until they restart",
+                    "API servers may keep this member's data in their caches until they restart",
                     List.of(),
                     Next.kubegraft(
                             "reboot "
@@ -205,25 +205,26 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
               new Note(
                   "the etcd member on "
                       + host.name()
-                      + " is healthy and has the right data, so it is not built anew")),
+                      + " is healthy and has the right data, so it is not rebuilt")),
           new TreeSet<>());
     }
     return Plan.refused(
         member.answers()
             ? new Refusal(
                 Code.ETCD_REBUILD,
-                "%s is %s, and no majority of members shows that its data are wrong"
+                "%s is %s, and no majority of members shows that its data is wrong"
                     .formatted(member.name(), member.health().inWords()),
                 SickMembers.DEEP)
             : new Refusal(
                 Code.ETCD_REBUILD,
                 member.name()
-                    + " does not answer, but it has its data, and its log tells of no damage",
+                    + " does not respond, but it has its data, and its log shows no corruption",
                 new EtcdCommands(found.state())
                     .start(host.name())
                     .then(
                         Next.words(
-                            "if that shows damage, stop it and rename the folder `member` of its data; then run this again"))));
+                            "if that shows corruption, stop it and rename the `member` directory of its data;"
+                                + " then run this again"))));
   }
 
   private Optional<Refusal> refusal() {
@@ -245,7 +246,7 @@ public record RebuildPlan(ClusterSpec spec, HostSpec host, Found found) {
         .map(why ->
             new Refusal(
                 Code.ETCD_REBUILD,
-                "the etcd member on " + host.name() + " is not built anew: " + why,
+                "the etcd member on " + host.name() + " is not rebuilt: " + why,
                 SickMembers.DEEP));
   }
 }

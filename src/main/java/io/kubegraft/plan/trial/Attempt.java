@@ -10,13 +10,13 @@ import java.util.Optional;
 public record Attempt(Kind kind, String from, String to, Optional<String> failure) {
   public enum Kind {
     /// The host or its API server can be asked at all.
-    ASK("ask", "can't be tried"),
+    ASK("ask", "can't be smoke-tested"),
     START("start", "the pod does not start"),
     DNS("dns", "the pod can't resolve a name"),
     API_SERVICE("api-service", "the pod does not reach the API's Service"),
     API_SERVER("api-server", "the pod does not reach an API server"),
     POD("pod", "pods on two nodes do not reach each other"),
-    FULL_SIZE("full-size", "a packet of full size does not arrive"),
+    FULL_SIZE("full-size", "a full-size packet does not arrive"),
     KUBELET("kubelet", "an API server does not reach a kubelet"),
     /// A kubelet that is reached has a certificate to serve with.
     SERVING("serving-certificate", "a kubelet has no serving certificate");
@@ -40,13 +40,12 @@ public record Attempt(Kind kind, String from, String to, Optional<String> failur
 
     public String advice() {
       return switch (this) {
-        case ASK -> "mend what keeps the node from being tried";
-        case START -> "look for the cause in the logs of the node's kubelet and containerd";
+        case ASK -> "fix whatever blocks the smoke test";
+        case START -> "look for the cause in the node's kubelet and containerd logs";
         case DNS, API_SERVICE, API_SERVER, POD, KUBELET ->
-            "open the way that is named: in the firewalls of both hosts, and in the network"
-                + " between them";
+            "open the blocked path: in the firewalls of both hosts, and in the network between them";
         case FULL_SIZE ->
-            "give the node's links, and its port at the switch, the MTU that its siblings have";
+            "give the node's interfaces, and its switch port, the same MTU as its peers";
         case SERVING -> "approve the kubelet's certificate request";
       };
     }

@@ -36,8 +36,8 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
         .anyMatch(step -> step.action() instanceof UpgradeAction.ControlPlane it && it.stacked())) {
       notes.add(
           new Note(
-              "kubeadm-config gets the version of etcd that runs (etcd.local.imageTag), so that new"
-                  + " control planes get the same. Take it out before you upgrade with kubeadm alone"));
+              "kubeadm-config gets the running etcd version (etcd.local.imageTag), so that new"
+                  + " control planes get the same. Remove it before you upgrade with kubeadm alone"));
     }
     return notes;
   }
@@ -83,8 +83,8 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
         ? Optional.empty()
         : Optional.of(
             new Note(
-                "kubegraft puts these images on the hosts, and into no registry. Push those that yours"
-                    + " lacks: a node that another tool adds must pull them",
+                "kubegraft loads these images on the hosts, and pushes them to no registry. Push"
+                    + " those that yours lacks: a node that another tool adds must pull them",
                 List.copyOf(byRepository.values())));
   }
 
@@ -129,7 +129,8 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
         ? Optional.empty()
         : Optional.of(
             new Note(
-                "only the kubeadm beside a kubelet is upgraded. Another one stays at its version, and your shell may find it first: "
+                "only the kubeadm next to the kubelet is upgraded. Another one keeps its version, and"
+                    + " your shell may find it first: "
                     + Many.names(others)));
   }
 
@@ -148,9 +149,9 @@ public record Afterwards(UpgradeFindings found, List<Step> steps, Version target
         ? Optional.empty()
         : Optional.of(
             new Note(
-                ("the kubelet on %s is from a package. Its programs are replaced, and apt holds it;"
-                        + " the package manager goes on showing the old version until you install %s"
-                        + " from the repository of %s. Do not let it install another one")
+                ("the kubelet on %s is from a package. Its binaries are replaced, and apt holds it;"
+                        + " the package manager keeps showing the old version until you install %s from the"
+                        + " repository of %s. Do not let it install another one")
                     .formatted(Many.names(hosts), target.numbers(), target.minor())));
   }
 }

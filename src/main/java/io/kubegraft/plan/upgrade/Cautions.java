@@ -62,7 +62,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
   }
 
   private Optional<String> network() {
-    String look = "look whether it supports Kubernetes " + target;
+    String look = "check whether it supports Kubernetes " + target;
     for (Network network : NETWORKS) {
       Optional<Minor> runs =
           found.state().daemonSets().stream()
@@ -70,12 +70,12 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
               .flatMap(image -> minor(network.image(), image).stream())
               .min(Minor::compareTo);
       if (runs.isPresent()) {
-        String stays = network.name() + " " + runs.get() + " stays at its version";
+        String stays = network.name() + " " + runs.get() + " is not upgraded";
         // An older one was tested with no newer Kubernetes than its successor.
         return Optional.ofNullable(network.tested().ceilingEntry(runs.get()))
             .filter(known -> known.getValue().compareTo(target) < 0)
             .map(known ->
-                "%s, and its makers test it with no Kubernetes newer than %s: upgrade it first"
+                "%s, and upstream tests it with no Kubernetes newer than %s: upgrade it first"
                     .formatted(stays, known.getValue()))
             .or(() ->
                 network.tested().containsKey(runs.get())
@@ -83,7 +83,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
                     : Optional.of(stays + "; " + look));
       }
     }
-    return Optional.of("the pod network stays at its version; " + look);
+    return Optional.of("the pod network is not upgraded; " + look);
   }
 
   private static Optional<Minor> minor(Pattern pattern, String text) {
@@ -95,7 +95,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
     return Optional.of(found.surroundings().storageDrivers())
         .filter(drivers -> !drivers.isEmpty())
         .map(drivers ->
-            "look whether these storage drivers support Kubernetes %s: %s"
+            "check whether these storage drivers support Kubernetes %s: %s"
                 .formatted(target, Many.names(drivers)));
   }
 
@@ -116,7 +116,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
                 .filter(node -> !runtimesGo.contains(node.name()))
                 .filter(node -> isOlder(node.containerRuntime(), least)))
         .map(nodes ->
-            "containerd's makers test none older than %s with Kubernetes %s, and these keep one: %s"
+            "upstream tests no containerd older than %s with Kubernetes %s, and these hosts keep one: %s"
                 .formatted(least, target, nodes));
   }
 
@@ -136,7 +136,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
         .surroundings()
         .caEnds()
         .map(day ->
-            "the cluster's CA ends on %s, and with it the certificates that the upgrade renews; `kubegraft certs renew --extend-ca 10y` extends it"
+            "the cluster CA expires on %s, and with it the certificates that the upgrade renews; `kubegraft certs renew --extend-ca 10y` extends it"
                 .formatted(day));
   }
 }

@@ -37,7 +37,7 @@ record Checkpoints(StepList steps, UpgradeRequest wanted) {
                     .add(
                         host,
                         new TurnAction.Check(version.toString(), nodes, command),
-                        "you asked for it (--check)",
+                        "requested with --health-check",
                         before)))
         .orElse(before);
   }
@@ -50,7 +50,7 @@ record Checkpoints(StepList steps, UpgradeRequest wanted) {
                 .add(
                     host,
                     new UpgradeAction.Pause(next.toString()),
-                    "you asked for it (--pause)",
+                    "requested with --pause",
                     before))
         : before;
   }

@@ -32,7 +32,7 @@ record CompanionSteps(
     for (CompanionWay.EtcdRound round : way.etcd(pass)) {
       StepList.Section section = steps.in(Phase.ETCD_UPGRADE, round.file().version().toString());
       boolean begun = round.members().size() < state.etcd().members().size();
-      String why = "there is no way back once all members are new";
+      String why = "no rollback is possible once all members are upgraded";
       last =
           Snapshots.inUpgrade(section, spec, state, upgrade, begun, why, last)
               .map(List::of)
@@ -45,7 +45,7 @@ record CompanionSteps(
                     host,
                     new UpgradeAction.EndV2(pass.toString(), member.id(), member.name()),
                     new Restarts(Restarts.ETCD, host),
-                    "an etcd 3.6 ends when any member gets a request of that API; " + meanwhile(),
+                    "etcd 3.6 exits when any member gets a request for that API; " + meanwhile(),
                     last));
       }
       for (EtcdMember member : round.members()) {
@@ -80,8 +80,9 @@ record CompanionSteps(
   /// A member that is told to end waits some 15 s for the watches of the API servers.
   private String meanwhile() {
     return state.etcd().quorum() == state.etcd().voters().size()
-        ? "etcd has no quorum without it: the API is away for about 20 s, longer with a large database"
-        : "the other members keep the quorum meanwhile";
+        ? "etcd has no quorum without it: the API is unavailable for about 20 s, longer with a"
+            + " large database"
+        : "the other members keep quorum in the meantime";
   }
 
   private String source(Version pass, CompanionFile file) {
@@ -103,8 +104,8 @@ record CompanionSteps(
                             change.file().version().toString(),
                             source(pass, change.file()),
                             change.before()),
-                        new Restarts("the pods of CoreDNS", "their nodes"),
-                        "old pods answer until new ones are ready"
+                        new Restarts("the CoreDNS pods", "their nodes"),
+                        "old pods keep serving until new ones are ready"
                             + (change.isDual() ? "; Deployment coredns-secondary follows" : ""),
                         before)))
         .orElse(before);
@@ -115,7 +116,7 @@ record CompanionSteps(
     List<Step> last = before;
     for (CompanionFile file : way.runtime(pass, host)) {
       String to = file.version().toString();
-      String why = "the node is empty now, so it needs no drain of its own";
+      String why = "the node is already drained";
       last =
           List.of(
               file.companion() == Companion.RUNC

@@ -182,7 +182,7 @@ public final class CompanionWay {
     why.ifPresent(words ->
         staying
             .computeIfAbsent(
-                files.getFirst().companion().title() + " stays at its version on %s: " + words,
+                files.getFirst().companion().title() + " is not upgraded on %s: " + words,
                 _ -> new TreeSet<>())
             .add(host.name()));
     return why.isEmpty();
@@ -216,11 +216,11 @@ public final class CompanionWay {
       if (version.isEmpty() || running.manager().isPresent()) {
         notes.add(
             new Note(
-                "CoreDNS stays at its version: "
+                "CoreDNS is not upgraded: "
                     + running
                         .manager()
                         .map(name -> name + " manages it")
-                        .orElse("its image is none that kubegraft knows (" + image + ")")));
+                        .orElse("kubegraft does not recognise its image (" + image + ")")));
         return;
       }
       images.put(version.get(), parts);
@@ -232,7 +232,7 @@ public final class CompanionWay {
       if (other.isPresent()) {
         notes.add(
             new Note(
-                "CoreDNS stays at its version: kubeadm %s may not know %s, and %s %s"
+                "CoreDNS is not upgraded: kubeadm %s may not know %s, and %s %s"
                     .formatted(last.minor(), other.get().file().version(), to, notFetched())));
         return;
       }
@@ -319,7 +319,7 @@ public final class CompanionWay {
               .toList();
       all.add(
           new Note(
-              "to fetch what the folder lacks (with a mirror, add --from, --github and --registry):",
+              "to fetch what the directory lacks (with a mirror, add --from, --github and --registry):",
               List.of(
                   new Supplies(found, wanted, hosts)
                       .fetchCommand(List.of(wanted.to().toString()), machines))));

@@ -61,7 +61,7 @@ record ControlPlaneUpgradeSteps(
             .add(
                 state.api().coordinator(),
                 new UpgradeAction.Rollout(version.toString(), hosts.all().size()),
-                "what follows counts on Services that work on every node",
+                "the following steps need Services that work on every node",
                 before));
   }
 
@@ -75,8 +75,8 @@ record ControlPlaneUpgradeSteps(
 
   private static String why(int servers, boolean kubeProxy) {
     return (servers == 1
-            ? "it is the only one: the API is away for about 20 s"
-            : "the others serve meanwhile")
+            ? "it is the only one: the API is unavailable for about 20 s"
+            : "the others keep serving")
         + (kubeProxy ? "; then kube-proxy gets its new image, and is restarted on every node" : "");
   }
 }

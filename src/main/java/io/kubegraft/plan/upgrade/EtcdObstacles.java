@@ -88,6 +88,6 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
                 Code.UPGRADE_REFUSED,
                 "Kubernetes %s needs etcd %s or newer, and these members are older: %s"
                     .formatted(target.minor(), least.numbers(), Many.names(old)),
-                Next.words("leave out --keep etcd, or upgrade etcd yourself first")));
+                Next.words("omit --keep etcd, or upgrade etcd yourself first")));
   }
 }

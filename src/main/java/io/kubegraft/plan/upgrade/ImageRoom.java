@@ -35,7 +35,7 @@ final class ImageRoom {
         .map(most ->
             new Note(
                 ("the images of this upgrade take up to %s, and less is free in /var/lib on %s. Unless"
-                        + " containerd has another disk, make room first, or go fewer versions at once")
+                        + " containerd has another disk, free space first, or upgrade fewer versions at a time")
                     .formatted(Sizes.inWords(most), Many.names(needs.keySet()))));
   }
 

@@ -66,7 +66,7 @@ public final class KubeadmFlags {
                     kubeadm,
                     fails
                         ? "fail at " + PATH + ", after it has changed the static pods"
-                        : "write " + PATH + " anew, and lose or garble a part of it"),
+                        : "write " + PATH + " again, and lose or corrupt part of it"),
             mend(host, text, moves ? socketFlag(files) : "").thenApply()));
   }
 
@@ -75,10 +75,10 @@ public final class KubeadmFlags {
     String line = "containerRuntimeEndpoint: " + socket;
     return new Refusal(
         Code.UPGRADE_REFUSED,
-        "%s: kubeadm %s would take the runtime's socket %s out of the kubelet's config.yaml"
+        "%s: kubeadm %s would remove the runtime's socket %s from the kubelet's config.yaml"
             .formatted(host, kubeadm, socket),
         Next.on(host, "echo " + Shell.quote(line) + " >/var/lib/kubelet/instance-config.yaml")
-            .as("kubeadm keeps the socket that stands there")
+            .as("kubeadm keeps the socket that is set there")
             .thenApply());
   }
 

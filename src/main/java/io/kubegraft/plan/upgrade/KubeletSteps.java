@@ -107,7 +107,7 @@ record KubeletSteps(
                     .add(
                         host.name(),
                         new TurnAction.Cordon(node, version.toString()),
-                        "its pods must not come back before it is ready",
+                        "its pods must not return before it is ready",
                         last));
       }
       List<PodInfo> pods = Evictions.leaving(found.occupancy().on(node));
@@ -121,7 +121,7 @@ record KubeletSteps(
                       pods.isEmpty()
                           ? Disruption.none()
                           : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
-                      "a kubelet takes over no pods from one of another minor version",
+                      "a kubelet does not adopt running pods from another minor version",
                       last));
       last = companions.runtime(version, host, last);
     }
@@ -176,7 +176,7 @@ record KubeletSteps(
             BrokenDaemonSets.everywhere(found.state()),
             wanted.daemonSets().stream().sorted().toList(),
             trial),
-        "the next node is only touched when this one serves again",
+        "the next node is touched only when this one is back in service",
         after);
   }
 }

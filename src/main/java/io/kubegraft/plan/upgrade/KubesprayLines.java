@@ -27,14 +27,16 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
   List<Note> notes() {
     return List.of(
         new Note(
-            ("before Kubespray runs again, take a release of it for Kubernetes %s (v2.28 or newer), and"
-                    + " set this in the inventory for the group all, and nowhere else; otherwise it"
-                    + " installs its own versions, also older ones. When you change a version later, take its checksum out:")
+            ("before Kubespray runs again, use a release of it that supports Kubernetes %s (v2.28"
+                    + " or newer), and set this in the inventory for the group all, and nowhere else;"
+                    + " otherwise it installs its own versions, even older ones. When you change a version"
+                    + " later, remove its checksum:")
                 .formatted(target.minor()),
             lines()),
         new Note(
-            ("if Kubespray says that Kubernetes %s is not supported, its own tables lack that patch"
-                    + " release, and no inventory can change them. Then give ansible-playbook this:")
+            ("if Kubespray says that Kubernetes %s is not supported, its own tables lack that"
+                    + " patch release, and no inventory can change them. In that case, pass this to"
+                    + " ansible-playbook:")
                 .formatted(target),
             List.of(
                 "-e '{kubelet_checksums: &known {amd64: {%1$s: set}, arm64: {%1$s: set}}, kubeadm_checksums: *known, kubectl_checksums: *known}'"

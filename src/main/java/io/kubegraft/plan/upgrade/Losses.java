@@ -85,7 +85,7 @@ public record Losses(
     return why.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%s %s%s. Mend that before this upgrade, and containerd goes along"
+            "%s %s%s. Fix that before this upgrade, and containerd is upgraded too"
                 .formatted(to, String.join("; it ", why), advice));
   }
 
@@ -122,9 +122,9 @@ public record Losses(
         .map(it ->
             new Note(
                 ("%s: the kubelet keeps its own settings, and does not get those of ConfigMap"
-                        + " kubelet-config, as it would from kubeadm alone. They differ in: %s. To"
-                        + " take the ConfigMap's in their place, run there after the upgrade (with"
-                        + " --patches FOLDER if you have patches):")
+                        + " kubelet-config, as it would from kubeadm alone. They differ in: %s. To use the"
+                        + " ConfigMap's instead, run this there after the upgrade (with --patches DIR if you"
+                        + " have patches):")
                     .formatted(Many.names(it.getValue()), it.getKey()),
                 List.of("kubeadm upgrade node phase kubelet-config && systemctl restart kubelet")))
         .toList();
@@ -136,13 +136,13 @@ public record Losses(
         .ifPresent(them ->
             notes.add(
                 new Note(
-                    "these stay as they are, though kubeadm alone would write them anew: "
+                    "these are left unchanged, although kubeadm alone would regenerate them: "
                         + them)));
     permissions(false, settings)
         .ifPresent(them ->
             notes.add(
                 new Note(
-                    "kubeadm writes these anew, so change them again after the upgrade: " + them)));
+                    "kubeadm regenerates these, so edit them again after the upgrade: " + them)));
     return notes;
   }
 

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 /// with one that was only loaded. That would show when the control planes can't go back. Static
 /// pods pass no admission.
 ///
-/// @param isTried false with `--skip-trial`
+/// @param isTried false with `--skip-smoke-test`
 record NeededPulls(List<String> images, boolean isTried) {
   private static final String WHY =
-      "pods with imagePullPolicy Always (AlwaysPullImages) take no loaded image";
+      "pods with imagePullPolicy Always (AlwaysPullImages) can't use preloaded images";
 
   static NeededPulls of(
       UpgradeFindings found, UpgradeRequest wanted, List<Pass> passes, CompanionWay way) {
@@ -69,6 +69,8 @@ record NeededPulls(List<String> images, boolean isTried) {
         ? Optional.empty()
         : Optional.of(
             new Note(
-                WHY + ". With --skip-trial it is not tried whether nodes can pull these:", images));
+                WHY
+                    + ". With --skip-smoke-test, kubegraft does not test whether nodes can pull these:",
+                images));
   }
 }

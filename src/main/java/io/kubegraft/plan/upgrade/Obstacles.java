@@ -63,7 +63,7 @@ public record Obstacles(
                     .as("save them, then delete them")
                     .then(
                         Next.applyWith("--accept-removed-api " + Shell.word(it.groupVersion()))
-                            .as("if the release notes say that they stay"))))
+                            .as("if the release notes say that they remain readable"))))
         .toList();
   }
 
@@ -97,12 +97,12 @@ public record Obstacles(
         : List.of(
             new Refusal(
                 Code.HOST_KUBELET,
-                ("%s: the host has cgroup version 1, on which a kubelet from %s on starts only if it is"
-                        + " told to. A host that joins later gets its kubelet's configuration from"
-                        + " ConfigMap kubelet-config, which does not say so")
+                ("%s: the host uses cgroup v1, on which a kubelet from %s on starts only if it is"
+                        + " configured to. A host that joins later gets its kubelet configuration from"
+                        + " ConfigMap kubelet-config, which does not allow it")
                     .formatted(Many.names(hosts), UpgradePath.ENDS_ON_CGROUP_1),
                 Next.kubectl("-n kube-system edit configmap kubelet-config")
-                    .as("add failCgroupV1: false; the kernel's version 2 is better")
+                    .as("add failCgroupV1: false; moving to cgroup v2 is better")
                     .thenApply()));
   }
 
@@ -121,7 +121,7 @@ public record Obstacles(
         : List.of(
             new Refusal(
                 Code.REMOVED_API,
-                "since the API servers were started, clients have used APIs that go away:\n"
+                "since the API servers started, clients have used APIs that will be removed:\n"
                     + used.stream()
                         .map(api ->
                             "%s %s: removed in %s"
@@ -148,7 +148,7 @@ public record Obstacles(
             .map(server ->
                 new Refusal(
                     Code.REMOVED_API,
-                    "the API server on %s does not tell which APIs are in use (/metrics): %s"
+                    "the API server on %s does not report which APIs are in use (/metrics): %s"
                         .formatted(server.getKey(), server.getValue()),
                     Next.kubegraft("status").thenApply()))
             .toList();
@@ -172,7 +172,7 @@ public record Obstacles(
                         .map(it -> it.getKey() + " (" + it.getValue() + ")")
                         .collect(Collectors.joining("\n")),
                 Next.kubectl("-n kube-system edit configmap kubeadm-config")
-                    .as("take them out, and out of the inventory's variables")
+                    .as("remove them, also from the inventory's variables")
                     .thenApply()));
   }
 
@@ -200,8 +200,8 @@ public record Obstacles(
             .anyMatch(value -> value.matches(".*(alpha|beta|api/all).*"))) {
       notes.add(
           new Note(
-              "--runtime-config may turn beta or alpha APIs on. Their use is seen only once they"
-                  + " are deprecated: look in the release notes whether they go on the way, and"
+              "--runtime-config may enable beta or alpha APIs. Their use is reported only once they"
+                  + " are deprecated: check the release notes for whether this upgrade removes them, and"
                   + " whether their objects must be deleted first"));
     }
     notes.addAll(found.losses().ofNewPrograms());
@@ -221,8 +221,8 @@ public record Obstacles(
     if (!found.verdicts().unasked().isEmpty()) {
       notes.add(
           new Note(
-              "it is not known whether these accept the cluster's settings, because they could not be"
-                  + " asked on this machine: "
+              "it is not known whether these accept the cluster's settings, because they can't be"
+                  + " run on this machine: "
                   + Many.names(found.verdicts().unasked())));
     }
     return notes;

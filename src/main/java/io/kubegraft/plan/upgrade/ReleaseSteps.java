@@ -148,7 +148,7 @@ public record ReleaseSteps(
             .add(
                 first.name(),
                 new UpgradeAction.SendRelease(version, wanted.folder(), platform, all),
-                "the other hosts get them from there; nothing that runs is touched",
+                "the other hosts copy them from there; nothing that is running is touched",
                 before);
     List<Step> last = new ArrayList<>(List.of(sent));
     needs.forEach((host, files) -> {
@@ -174,7 +174,7 @@ public record ReleaseSteps(
                                 .flatMap(Node::internalIp)
                                 .orElse(""),
                             programs),
-                        "they lie beside those that run until their turn comes",
+                        "the new binaries stay staged until the node is upgraded",
                         after));
       }
       if (!images.isEmpty()) {

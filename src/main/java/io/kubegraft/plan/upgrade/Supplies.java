@@ -81,7 +81,7 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
             .collect(Collectors.joining(","));
     return new Refusal(
         Code.UPGRADE_REFUSED,
-        "the way from %s to %s needs releases that are not in %s: %s"
+        "the upgrade from %s to %s needs releases that are not in %s: %s"
             .formatted(
                 from,
                 wanted.to(),
@@ -127,7 +127,7 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
     words.add("--into " + Shell.word(wanted.folder()));
     words.add("--from-node " + Shell.word(host.name()));
     words.addAll(wanted.companions().words());
-    return Next.kubegraft(String.join(" ", words)).as("or this, without a network");
+    return Next.kubegraft(String.join(" ", words)).as("or this, without internet access");
   }
 
   private Next fetch(List<String> versions, List<Architecture> machines) {
@@ -172,7 +172,7 @@ public record Supplies(UpgradeFindings found, UpgradeRequest wanted, LiveHosts h
         : Optional.of(
             new Refusal(
                 Code.UPGRADE_REFUSED,
-                "these files can't be read, or have another checksum than when they were fetched: "
+                "these files can't be read, or have a different checksum than when they were fetched: "
                     + String.join(", ", files),
                 Next.here("rm " + Shell.words(files))
                     .then(fetch(List.of(version), List.of(machine)))

@@ -144,7 +144,7 @@ public final class Upgrade {
           .ifPresent(notes::add);
     }
     if (wanted.pause() && passes.size() == 1) {
-      notes.add(new Note("--pause asks between versions, and this upgrade has only one"));
+      notes.add(new Note("--pause prompts between versions, and this upgrade has only one"));
     }
     List<Note> meaning = meaning(target);
     boolean newMinor = versions.isNewMinor(target);
@@ -177,13 +177,13 @@ public final class Upgrade {
     if (wanted.to().isContinued()) {
       return List.of(
           new Note(
-              ("--to %s means %s until every node has it: the upgrade began with that release."
-                      + " For another one, name its patch release")
+              ("--to %s means %s until every node has it: the upgrade started with that release. For"
+                      + " another one, name its patch release")
                   .formatted(target.minor(), target.numbers())));
     }
     return wanted.to().takesBack(versions.newestServer())
         ? List.of(
-            new Note("the cluster is taken back from " + versions.newestServer() + " to " + target))
+            new Note("the cluster is downgraded from " + versions.newestServer() + " to " + target))
         : List.of();
   }
 
@@ -320,8 +320,8 @@ public final class Upgrade {
           new Note(
               Many.names(without)
                   + (without.size() == 1 ? " is" : " are")
-                  + " not Ready, not in the inventory, out of reach or without containerd: the kubelet stays as it"
-                  + " is, and the image of the new kube-proxy must come from a registry"));
+                  + " not Ready, not in the inventory, unreachable or without containerd: the kubelet is"
+                  + " not upgraded, and the new kube-proxy image must come from a registry"));
     }
     notes.addAll(obstacles.notes());
     new TreeMap<>(found.controlPlanes())

@@ -40,7 +40,7 @@ final class UpgradeAdmission {
   private static final int ENDS_WITH_CONTAINERD_1 = 38;
 
   private static final String CGROUP_1 =
-      "the host has cgroup version 1 (needs 2 from " + UpgradePath.ENDS_ON_CGROUP_1 + " on)";
+      "the host uses cgroup v1 (needs v2 from " + UpgradePath.ENDS_ON_CGROUP_1 + " on)";
 
   private static final int KIB_IN_MIB = 1024;
 
@@ -73,7 +73,7 @@ final class UpgradeAdmission {
             refusals.add(
                 new Refusal(
                     Code.VERSION_SKEW,
-                    who + " runs " + version + ", which is no released version of Kubernetes",
+                    who + " runs " + version + ", which is not a released Kubernetes version",
                     Next.kubectl("get nodes -o wide"))));
     refusals.addAll(controlPlanes());
     BrokenDaemonSets.unknown(
@@ -106,9 +106,10 @@ final class UpgradeAdmission {
         .map(what ->
             new Refusal(
                 Code.COMPONENTS_DIFFER,
-                "an upgrade creates the API servers anew from ConfigMap kubeadm-config, which is out of date:\n"
+                "an upgrade regenerates the API servers from ConfigMap kubeadm-config, which is out"
+                    + " of date:\n"
                     + what,
-                Next.planWithoutLimit().as("shows how apply puts that right")));
+                Next.planWithoutLimit().as("shows how apply fixes that")));
   }
 
   private Optional<Refusal> unfinished() {
@@ -118,7 +119,7 @@ final class UpgradeAdmission {
         : Optional.of(
             new Refusal(
                 Code.UPGRADE_REFUSED,
-                "the last change of this cluster is not finished: " + String.join("; ", unfinished),
+                "the last change to this cluster is not finished: " + String.join("; ", unfinished),
                 Next.planWithoutLimit().as("shows how apply finishes it")));
   }
 
@@ -139,7 +140,7 @@ final class UpgradeAdmission {
       refusals.add(
           new Refusal(
               Code.UPGRADE_REFUSED,
-              "no node has the label of a control plane",
+              "no node has the control plane label",
               Next.kubectl("get nodes --show-labels")));
     }
     for (Node node : state.nodes().stream().filter(Node::controlPlane).toList()) {
@@ -164,7 +165,7 @@ final class UpgradeAdmission {
         refusals.add(
             new Refusal(
                 Code.UPGRADE_REFUSED,
-                host.name() + ": the API shows no static pods of its control plane",
+                host.name() + ": the API shows no static pods for its control plane",
                 Next.kubectl("-n kube-system get pods -l tier=control-plane -o wide")
                     .as("a kubelet shows them a minute after a restart")));
       } else if (hasNoRoom(host)) {
@@ -292,7 +293,7 @@ final class UpgradeAdmission {
             .then(
                 kubelet.isOfKubeadm() && found.controlPlanes().containsKey(host.name())
                     ? Next.kubectl("-n kube-system edit configmap kubelet-config")
-                        .as("a feature gate must go from there, too")
+                        .as("a feature gate must be removed there, too")
                     : Next.none());
     return refused.contains(CGROUP_1) && config.isPresent()
         ? Next.on(
@@ -300,7 +301,7 @@ final class UpgradeAdmission {
                 "echo 'failCgroupV1: false' >>"
                     + Shell.word(config.get())
                     + " && systemctl restart kubelet")
-            .as("accepts cgroup version 1 for now; the kernel's version 2 is better")
+            .as("accepts cgroup v1 for now; moving to cgroup v2 is better")
             .then(refused.size() > 1 ? flags : Next.none())
         : flags;
   }

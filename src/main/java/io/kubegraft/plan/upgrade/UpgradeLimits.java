@@ -33,7 +33,7 @@ record UpgradeLimits(
       return Optional.of(
           new Refusal(
               Code.UPGRADE_REFUSED,
-              "the cluster runs %s, and the newest %s of the site is older: %s"
+              "the cluster runs %s, and the newest %s on the download site is older: %s"
                   .formatted(newest, newest.minor(), found.get()),
               Next.words("name the patch release that you want with --to")));
     }
@@ -43,7 +43,7 @@ record UpgradeLimits(
                 Code.UPGRADE_REFUSED,
                 "the cluster runs "
                     + newest
-                    + ", and there is no way back to "
+                    + ", and can't be downgraded to "
                     + wanted.to()
                     + ": an older API server may not understand what a newer one has stored",
                 Next.kubegraft("status").as("shows which versions run")))
@@ -62,7 +62,7 @@ record UpgradeLimits(
                     + " and newer, and the cluster runs "
                     + versions.oldestServer(),
                 Next.words(
-                    "bring all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
+                    "upgrade all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
   }
 
   /// Control planes go first, and together.
@@ -77,7 +77,7 @@ record UpgradeLimits(
         : Optional.of(
             new Refusal(
                 Code.UPGRADE_REFUSED,
-                "the control planes are upgraded first, all of them, and --limit leaves out "
+                "all control planes must be upgraded first, and --limit excludes "
                     + Many.names(others),
                 Next.words("upgrade the control planes: --limit with their group, or all hosts")));
   }
@@ -93,16 +93,16 @@ record UpgradeLimits(
     String without = stay.stream().map(host -> ",!" + host).collect(Collectors.joining());
     Next accept =
         wanted.limit().isPresent()
-            ? Next.words("or leave them out of --limit, if they may stay behind")
+            ? Next.words("or exclude them with --limit, if they may stay on the old version")
             : Next.applyWith("--limit " + Shell.quote("all" + without))
-                .as("or this, if they may stay behind");
+                .as("or this, if they may stay on the old version");
     boolean workers =
         Newcomers.liveControlPlanes(spec, state).stream()
             .noneMatch(host -> stay.contains(host.name()));
     return Optional.of(
         new Refusal(
             Code.UPGRADE_REFUSED,
-            "the control planes would go to %s, from where there is no way back, and the kubelet on %s could not follow"
+            "the control planes would be upgraded to %s, which can't be rolled back, and the kubelet on %s could not follow"
                 .formatted(target.minor(), Many.names(stay)),
             workers ? mend.then(accept) : mend));
   }
@@ -114,7 +114,7 @@ record UpgradeLimits(
         .findFirst()
         .map(first ->
             new Note(
-                "outside of --limit, the kubelet on %s could not follow the control planes to %s as things are; %s"
+                "outside of --limit, the kubelet on %s currently could not follow the control planes to %s; %s"
                     .formatted(
                         Many.names(stay.stream().map(LeftOut::host).toList()),
                         target.minor(),
@@ -151,8 +151,8 @@ record UpgradeLimits(
                     + Minor.SKEW
                     + " minor versions older than the API servers",
                 wanted.limit().isPresent()
-                    ? Next.words("upgrade these nodes as well: leave out --limit")
-                    : Next.words("see to what keeps them back, or remove nodes that are gone")
+                    ? Next.words("upgrade these nodes as well: omit --limit")
+                    : Next.words("fix what blocks them, or remove nodes that are gone")
                         .then(Next.kubegraft("status"))));
   }
 }

@@ -17,7 +17,7 @@ import java.util.Set;
 ///   (`--accept-daemonset`)
 /// @param removedApis `group/version` of those that may go although they were used
 ///   (`--accept-removed-api`)
-/// @param skipTrial whether nodes are uncordoned untried (`--skip-trial`)
+/// @param skipTrial whether nodes are uncordoned untried (`--skip-smoke-test`)
 public record UpgradeRequest(
     WantedVersion to,
     String folder,

@@ -20,7 +20,7 @@ public final class BackupText {
   public static String render(BackupContents backup, Look look) {
     BackupManifest manifest = backup.manifest();
     Page page = new Page(look);
-    page.line(look.green("✔") + " " + Reported.line(backup.file()) + " is whole");
+    page.line(look.green("✔") + " " + Reported.line(backup.file()) + " is intact");
     page.gap();
     page.fact("Cluster", manifest.cluster());
     page.fact("Taken", manifest.taken());

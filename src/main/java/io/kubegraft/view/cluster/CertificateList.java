@@ -132,16 +132,18 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
   private Stream<String> remarks(String host) {
     HostCertificates has = found.of(host);
     List<String> all = new ArrayList<>();
-    has.wrongClock().ifPresent(why -> all.add(why + ". The dates above count from this machine's"));
+    has.wrongClock()
+        .ifPresent(why -> all.add(why + ". The dates above are relative to this machine's"));
     has.damaged().forEach(path -> all.add(path + " is missing or has no certificate"));
     if (!has.hasOpenssl() && !has.all().isEmpty()) {
-      all.add("it has no openssl, so its keys and what its servers show are not known");
+      all.add(
+          "it has no openssl, so its keys and the certificates that its servers present are unknown");
     }
     for (HostCertificate it : has.all()) {
       it.shownInstead()
           .forEach(shown ->
               all.add(
-                  "%s shows a certificate that ends %s; %s has one that ends %s"
+                  "%s presents a certificate that expires %s; %s has one that expires %s"
                       .formatted(
                           shown.address(),
                           HostCertificate.time(shown.ends()),
@@ -241,7 +243,7 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
         gauge(
             out,
             "certificate_expiration_timestamp_seconds",
-            "When it ends, in its file or as it is served.");
+            "When the certificate expires, in its file or as served.");
     Map<String, Long> series = new LinkedHashMap<>();
     for (Row row : rows().toList()) {
       HostCertificate it = row.certificate();
@@ -258,7 +260,7 @@ public record CertificateList(CertificateSurvey found, Optional<Long> within) {
         gauge(
             out,
             "certificate_restart_required",
-            "Whether the program still has a certificate that was replaced.");
+            "Whether the component still uses a certificate that was replaced.");
     Map<String, Integer> programs = new LinkedHashMap<>();
     rows()
         .forEach(row ->

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The part of a proof that is about etcd, the API servers and their clients.
 final class ControlPlaneProofText {
@@ -36,7 +37,8 @@ final class ControlPlaneProofText {
     this.page = page;
   }
 
-  void show(ControlPlaneProof controlPlaneProof) {
+  /// @param details whether healthy API servers and the request counts are listed
+  void show(ControlPlaneProof controlPlaneProof, boolean details) {
     controlPlaneProof
         .etcd()
         .ifPresent(etcd -> {
@@ -45,16 +47,40 @@ final class ControlPlaneProofText {
         });
     controlPlaneProof
         .servers()
+        .filter(servers -> details || !areFine(servers, controlPlaneProof.etcd()))
         .ifPresent(servers -> {
           page.gap();
           servers(servers, controlPlaneProof.etcd());
         });
     controlPlaneProof
         .felt()
+        .filter(_ -> details)
         .ifPresent(felt -> {
           page.gap();
           felt(felt);
         });
+  }
+
+  private static boolean areFine(List<ApiServer> servers, Optional<EtcdState> etcd) {
+    return servers.stream()
+        .allMatch(server ->
+            server.ready().isHealthy()
+                && etcd.map(state -> Drifts.etcdServers(server, state).isEmpty()).orElse(true));
+  }
+
+  /// One line for the clients with failover, and for any server that failed without a restart.
+  static String requests(Availability felt) {
+    return Stream.concat(
+            felt.clients().stream(),
+            felt.endpoints().stream().filter(it -> it.change() == Change.NONE && failures(it) > 0))
+        .map(it ->
+            "%s: %d of %d failed"
+                .formatted(it.name(), failures(it), it.reads().requests() + it.writes().requests()))
+        .collect(Collectors.joining("; "));
+  }
+
+  private static long failures(Felt felt) {
+    return felt.reads().failures() + felt.writes().failures();
   }
 
   private void members(EtcdState etcd, Map<String, Duration> took) {
@@ -135,7 +161,7 @@ final class ControlPlaneProofText {
         "",
         "Measured for "
             + Times.took(felt.watched())
-            + ". STALL is the longest time without an answer. etcd's leader "
+            + ". STALL is the longest time without a response. etcd's leader "
             + (felt.leaderChanges() == 0
                 ? "did not change."
                 : "changed " + Names.count(felt.leaderChanges(), "time") + "."));
@@ -162,14 +188,14 @@ final class ControlPlaneProofText {
 
   /// What was planned to fail for a while is worth a look, nothing more.
   private String painted(Felt felt, String line) {
-    if (felt.reads().failures() + felt.writes().failures() == 0) {
+    if (failures(felt) == 0) {
       return line;
     }
     return felt.change() == Change.NONE ? look.red(line) : look.yellow(line);
   }
 
   private static long unknown(Availability felt) {
-    return java.util.stream.Stream.concat(felt.endpoints().stream(), felt.clients().stream())
+    return Stream.concat(felt.endpoints().stream(), felt.clients().stream())
         .mapToLong(each -> each.reads().unknown() + each.writes().unknown())
         .sum();
   }

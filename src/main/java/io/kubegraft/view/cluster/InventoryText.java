@@ -59,7 +59,7 @@ public final class InventoryText {
     });
     StringBuilder text =
         new StringBuilder(
-            "# Made from the live cluster. Check how each host is logged in to.\n[all]\n");
+            "# Generated from the live cluster. Check the SSH settings of each host.\n[all]\n");
     hosts.forEach((name, address) -> {
       text.append(listed(name));
       address.ifPresent(it ->

@@ -36,10 +36,10 @@ final class LacksText {
       }
     }
     page.fact(
-        "Siblings",
+        "Peers",
         Names.count(lacks.size(), "node")
             + " compared"
-            + (hosts.isEmpty() ? "; none lacks what its siblings have" : ""));
+            + (hosts.isEmpty() ? "; none lacks what its peers have" : ""));
     hosts.forEach((what, names) -> page.problem(look.yellow("–"), Many.names(names) + ": " + what));
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
@@ -50,11 +51,14 @@ public final class ProofText {
     this.page = new Page(look, "Hosts contacted");
   }
 
-  public static String render(Proof proof, Look look) {
-    return new ProofText(look).proof(proof);
+  /// @param verbose whether a successful run also lists its steps and each server's requests, as
+  ///   every other run does
+  public static String render(Proof proof, Look look, boolean verbose) {
+    return new ProofText(look)
+        .proof(proof, verbose || proof.result().outcome() != Event.Outcome.DONE);
   }
 
-  private String proof(Proof proof) {
+  private String proof(Proof proof, boolean details) {
     boolean early =
         switch (proof.result().outcome()) {
           case INTERRUPTED, STOPPED -> true;
@@ -69,10 +73,22 @@ public final class ProofText {
     }
     proof
         .controlPlaneProof()
-        .ifPresent(
-            controlPlaneProof -> new ControlPlaneProofText(look, page).show(controlPlaneProof));
+        .ifPresent(controlPlaneProof ->
+            new ControlPlaneProofText(look, page).show(controlPlaneProof, details));
     proof.downtime().ifPresent(it -> DowntimeText.table(it, look, page));
     proof.unread().forEach(what -> page.problem(look.red("✘"), "could not be read: " + what));
+    if (details) {
+      steps(proof);
+    } else {
+      notes(proof);
+    }
+    failures(proof);
+    page.gap();
+    summary(proof, details);
+    return page.text();
+  }
+
+  private void steps(Proof proof) {
     boolean few = proof.hosts().size() <= FEW;
     List<String> told =
         proof.hosts().stream()
@@ -91,10 +107,6 @@ public final class ProofText {
       times(proof);
       notes(proof);
     }
-    failures(proof);
-    page.gap();
-    summary(proof);
-    return page.text();
   }
 
   /// Of a run that ended before it changed anything there is nothing to prove.
@@ -284,7 +296,7 @@ public final class ProofText {
     return String.format(Locale.ROOT, "%.1f", took.toMillis() / 1000.0);
   }
 
-  private void summary(Proof proof) {
+  private void summary(Proof proof, boolean details) {
     var result = proof.result();
     headline(ending(result), result);
     stop(proof);
@@ -296,8 +308,16 @@ public final class ProofText {
     Disruptions disruptions = Disruptions.of(proof.disruptions());
     page.fact("Restarts", restarts(disruptions, Disruptions.of(proof.perhaps())));
     proof.downtime().ifPresent(it -> page.fact("Applications", DowntimeText.summary(it)));
+    proof
+        .controlPlaneProof()
+        .flatMap(ControlPlaneProof::felt)
+        .filter(_ -> !details)
+        .ifPresent(felt -> page.fact("Requests", ControlPlaneProofText.requests(felt)));
     etcd(proof, disruptions).ifPresent(way -> page.fact("etcd", way));
     ControlPlaneProof.snapshot(proof).ifPresent(snapshot -> page.fact("Snapshot", snapshot));
+    proof.steps().stream()
+        .filter(entry -> !details && entry.step().action() instanceof BackupAction.Take)
+        .forEach(entry -> page.fact("Backup", entry.text().split(Step.NOTE, 2)[0]));
     if (!proof.next().isNone()) {
       page.gap();
       page.next("", proof.next());

@@ -44,13 +44,13 @@ final class StatusNext {
     if (!aside.isEmpty()) {
       all.add(
           Next.only(String.join(",", aside), "")
-              .as("puts right what is outdated there, before new hosts join"));
+              .as("fixes what is outdated there, before new hosts join"));
     } else if (!status.drifts().isEmpty() || !status.unfinished().isEmpty()) {
-      all.add(Next.kubegraft("apply").as("puts right what is outdated or not finished"));
+      all.add(Next.kubegraft("apply").as("fixes what is outdated or unfinished"));
     } else if (!down.isEmpty()) {
       all.add(
           Next.kubegraft("apply")
-              .as("starts kubelets that are stopped, also for an expired certificate"));
+              .as("starts stopped kubelets, including those with an expired certificate"));
     }
     down.stream()
         .limit(1)
@@ -63,7 +63,7 @@ final class StatusNext {
         .filter(host -> !down.contains(host))
         .sorted()
         .limit(EACH)
-        .map(host -> Next.on(host, "true").as("must work"))
+        .map(host -> Next.on(host, "true").as("must succeed"))
         .forEach(all::add);
     return Next.all(all.stream());
   }
@@ -120,6 +120,6 @@ final class StatusNext {
         .map(ApiServer::node)
         .map(node ->
             Next.on(node, "crictl ps -a --name kube-apiserver")
-                .as("shows whether it runs, and its logs: crictl logs ID"));
+                .as("shows whether it is running; for its logs: crictl logs ID"));
   }
 }

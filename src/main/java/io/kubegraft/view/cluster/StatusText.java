@@ -172,7 +172,7 @@ public final class StatusText {
     status
         .rotations()
         .forEach(it ->
-            page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` goes on"));
+            page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` resumes it"));
     StagedHosts.inWords(status.staged()).forEach(line -> page.fact("Staged", line));
     silent(cluster.api().silent());
 
@@ -225,7 +225,7 @@ public final class StatusText {
         unfinished.size()
             + (status.atWork().filter(run -> run.isAlive(status.now())).isPresent()
                 ? "; a run is active"
-                : "; kubegraft apply continues from there"));
+                : "; kubegraft apply resumes from there"));
     unfinished.forEach(each -> page.problem(look.red("✘"), each));
   }
 
@@ -247,7 +247,7 @@ public final class StatusText {
 
   private void silent(Map<String, String> silent) {
     new TreeMap<>(silent)
-        .forEach((host, why) -> page.problem(look.red("✘"), host + " did not answer: " + why));
+        .forEach((host, why) -> page.problem(look.red("✘"), host + " did not respond: " + why));
   }
 
   private void apiServers(Status status) {

@@ -40,7 +40,7 @@ record StoreText(StatusText.Status status) {
                   look.yellow("!"),
                   member.name()
                       + (size.nearsQuota()
-                          ? " nears its quota, at which etcd takes no writes: "
+                          ? " is near its quota, at which etcd rejects writes: "
                           : " is mostly empty: ")
                       + Sizes.inWords(size)));
     }
@@ -60,7 +60,7 @@ record StoreText(StatusText.Status status) {
             page.fact(
                 "Data",
                 hashes.byMember().isEmpty()
-                    ? "could not be compared: members run different versions, or did not answer"
+                    ? "could not be compared: members run different versions, or did not respond"
                     : "%s on %s, at revision %d"
                         .formatted(
                             hashes.differ() ? "NOT the same" : "the same",
@@ -76,7 +76,7 @@ record StoreText(StatusText.Status status) {
                 .flatMap(member -> Stream.ofNullable(status.memberHosts().get(member.id())))
                 .map(host ->
                     Next.kubegraft("replace " + host + " " + host)
-                        .as("builds its member anew from the others; its node stays in service")));
+                        .as("rebuilds its member from the others; its node stays in service")));
     return status.store().sizes().values().stream()
             .anyMatch(size -> size.nearsQuota() || size.isMostlyEmpty())
         ? next.then(SickMembers.DEFRAG)

@@ -47,7 +47,7 @@ public final class VerifyText {
     verdict.notes().forEach(it -> page.problem(look.yellow("!"), it.inWords()));
     if (!found.untried().isEmpty()) {
       page.problem(
-          look.yellow("!"), "not in the inventory, so not tried: " + Names.few(found.untried()));
+          look.yellow("!"), "not in the inventory, so not tested: " + Names.few(found.untried()));
     }
     if (!verdict.faults().isEmpty() || !verdict.notes().isEmpty() || !found.untried().isEmpty()) {
       page.gap();
@@ -64,8 +64,8 @@ public final class VerifyText {
           "",
           "",
           all
-              + " tried; none is worse than its siblings. What is marked with ! is not proven:"
-              + " a NetworkPolicy may deny it, or it is broken for all.",
+              + " tested; none is worse than its peers. Checks marked with ! are not verified: a"
+              + " NetworkPolicy may deny them, or they fail on all nodes.",
           look::yellow);
     }
     return page.text();
@@ -116,7 +116,7 @@ public final class VerifyText {
       return "–";
     }
     if (no.isEmpty() && yes.size() > 2) {
-      return "all " + yes.size() + " tried";
+      return "all " + yes.size() + " tested";
     }
     return Names.list(yes) + (yes.isEmpty() || no.isEmpty() ? "" : "; NOT " + Names.list(no));
   }

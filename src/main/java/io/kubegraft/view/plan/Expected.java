@@ -12,7 +12,7 @@ public record Expected(Duration time, int runs) {
     return "about "
         + Times.rough(time)
         + (runs == 0
-            ? " if steps are as quick as on a small, idle cluster; drains can take much longer"
+            ? " if steps are as fast as on a small, idle cluster; drains can take much longer"
             : ", based on " + Names.count(runs, "earlier run"));
   }
 }

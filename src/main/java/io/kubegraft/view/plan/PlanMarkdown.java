@@ -53,7 +53,7 @@ public final class PlanMarkdown {
     HostGroup.of(plan.leftOut(), LeftOut::host, left -> left.code() + " " + left.what())
         .forEach(alike ->
             problem(
-                Names.ranges(alike.hosts()) + ", left out: " + alike.first().what(),
+                Names.ranges(alike.hosts()) + ", skipped: " + alike.first().what(),
                 alike.first().next()));
     if (!plan.notes().isEmpty()) {
       line("");

@@ -72,10 +72,10 @@ public record PlanSummary(
                           + " for "
                           + end.version());
               case BackupAction.Take _ -> Stream.of("back up the cluster");
-              case BackupAction.End _ -> Stream.of("take the whole cluster back to a backup");
+              case BackupAction.End _ -> Stream.of("restore the whole cluster from a backup");
               case StoreAction.Compact _ -> Stream.of("defragment etcd");
               case StoreAction.Rebuilt _ ->
-                  Stream.of("build the etcd member on " + step.host() + " anew");
+                  Stream.of("rebuild the etcd member on " + step.host() + "");
               case RebootAction.Reboot _ ->
                   Stream.of(
                       "reboot "
@@ -138,6 +138,6 @@ public record PlanSummary(
 
   /// The same, with the hosts that can't be had.
   public String inWords(int leftOut) {
-    return inWords() + (leftOut == 0 ? "" : "; " + Names.count(leftOut, "host") + " left out");
+    return inWords() + (leftOut == 0 ? "" : "; " + Names.count(leftOut, "host") + " skipped");
   }
 }

@@ -125,8 +125,7 @@ public final class PlanText {
     page.hanging(
         "",
         "",
-        "The steps are in the order in which you could do them by hand. kubegraft runs them in"
-            + " parallel where none has to wait for another.",
+        "Steps are listed in a valid order. kubegraft runs independent steps in parallel.",
         look::dim);
   }
 
@@ -302,9 +301,9 @@ public final class PlanText {
     LeftOut left = group.first();
     String lead =
         group.isOne()
-            ? left.host() + " is left out: "
+            ? left.host() + " is skipped: "
             : group.hosts().size()
-                + " hosts are left out for the same reason ("
+                + " hosts are skipped for the same reason ("
                 + Many.names(group.hosts())
                 + "); "
                 + left.host()

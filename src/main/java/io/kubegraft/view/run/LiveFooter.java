@@ -72,7 +72,7 @@ final class LiveFooter {
       switch (server.state()) {
         case ANSWERS -> {}
         case RESTARTS -> down.add(server.name() + " restarting");
-        case SILENT -> down.add(server.name() + " not answering");
+        case SILENT -> down.add(server.name() + " not responding");
       }
     }
     return what

@@ -10,7 +10,7 @@ umask 077
 # Prints its bytes, a revision that it has, and the version of etcd.
 take() {
   # A script in its place starts a container with the live member's name and data.
-  [ "$(head -c 2 "$program")" != '#!' ] || { echo "etcd is started by a script, $program, and can't be tried" >&2; exit 1; }
+  [ "$(head -c 2 "$program")" != '#!' ] || { echo "etcd is started by a script, $program, so no test restore is possible" >&2; exit 1; }
   said=$(ask endpoint status -w json)
   rm -rf "$scratch"
   mkdir -p "$scratch"

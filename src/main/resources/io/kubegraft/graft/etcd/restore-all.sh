@@ -39,9 +39,9 @@ stage() {
 }
 
 swap() {
-  grep -qxF "token ${token?}" "$marks/mark" || { echo "another restore has begun meanwhile" >&2; exit 1; }
+  grep -qxF "token ${token?}" "$marks/mark" || { echo "another restore has started in the meantime" >&2; exit 1; }
   if grep -q STAGED "$marks/stage"; then
-    [ -d "$new/member/wal" ] || { echo "the restored data in $new are gone" >&2; exit 1; }
+    [ -d "$new/member/wal" ] || { echo "the restored data in $new is gone" >&2; exit 1; }
     reach SWAPPING
   fi
   if etcd_is_pod; then
@@ -51,7 +51,7 @@ swap() {
     # A leader would wait for a successor, and all others are stopping, too.
     timeout 2 systemctl stop etcd.service || { systemctl kill -s KILL etcd.service || :; systemctl stop etcd.service; }
   fi
-  ! etcd_runs || { echo "etcd does not end" >&2; exit 1; }
+  ! etcd_runs || { echo "etcd does not stop" >&2; exit 1; }
   aside=
   if [ -d "$new/member" ]; then
     move_aside restore
@@ -59,7 +59,7 @@ swap() {
     sync "$d"
   fi
   reach SWAPPED
-  echo "swapped${aside:+; the old data are in $aside}"
+  echo "swapped${aside:+; the old data is in $aside}"
 }
 
 # A member compares its data with each peer before it answers any. Those that start together wait for each other, with

@@ -16,7 +16,7 @@ before=$("$etcdctl" endpoint status -w json)
 was=$(field "$before" revision)
 bytes=$(field "$before" dbSize)
 if [ -z "$was" ] || [ -z "$bytes" ]; then
-  echo "etcdctl endpoint status tells no revision or no dbSize" >&2
+  echo "etcdctl endpoint status reports no revision or no dbSize" >&2
   exit 1
 fi
 [ -d "$folder" ] || { mkdir -p "$folder"; chmod 700 "$folder"; }

@@ -6,7 +6,7 @@ etcd_start
 n=0
 until ask endpoint health >/dev/null 2>&1; do
   n=$((n + 1))
-  [ $n -lt $((200 * timeout_factor)) ] || { echo "etcd does not answer" >&2; exit 1; }
+  [ $n -lt $((200 * timeout_factor)) ] || { echo "etcd does not respond" >&2; exit 1; }
   sleep 0.3
 done
 # ID, status, name, peer URLs, client URLs, whether it is a learner. The voter is this member itself, whatever

@@ -4,7 +4,7 @@
 . ../step/replace.sh
 set -eu
 containerd=$(containerd_program)
-[ -x "$containerd" ] || { echo 'containerd.service names no program that is there' >&2; exit 1; }
+[ -x "$containerd" ] || { echo 'containerd.service names no existing binary' >&2; exit 1; }
 beside='containerd-shim-runc-v2 ctr'
 
 sandbox_image() { sed -n 's/^ *sandbox\(_image\)\{0,1\} = ["'\'']\(.*\)["'\'']$/\2/p' | head -n 1; }

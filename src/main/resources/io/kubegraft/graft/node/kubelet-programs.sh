@@ -4,7 +4,7 @@
 . ../step/replace.sh
 set -eu
 kubelet=$(kubelet_program)
-[ -x "$kubelet" ] || { echo 'kubelet.service names no program that is there' >&2; exit 1; }
+[ -x "$kubelet" ] || { echo 'kubelet.service names no existing binary' >&2; exit 1; }
 
 # An update of a package would bring the old minor version back.
 hold() {

@@ -10,6 +10,6 @@ while [ $n -lt $((100 * timeout_factor)) ]; do
   esac
   n=$((n + 1)); sleep 0.2
 done
-echo "$unit does not answer; the end of its log:" >&2
+echo "$unit does not respond; the end of its log:" >&2
 unit_log "$unit" 15 >&2
 exit 1

@@ -8,6 +8,6 @@ while [ $n -lt $((100 * timeout_factor)) ]; do
   [ "$(systemctl is-active "$unit")" = active ] && exit 0
   n=$((n + 1)); sleep 0.2
 done
-echo "$unit does not run; the end of its log:" >&2
+echo "$unit is not running; the end of its log:" >&2
 unit_log "$unit" 15 >&2
 exit 1

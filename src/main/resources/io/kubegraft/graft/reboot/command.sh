@@ -16,7 +16,7 @@ begin() {
   if [ "$(cat "$state/command" 2>/dev/null)" = "$(printf %s "$command")" ]; then
     case $(look 0 | head -n 1):$(find "$state" -name exit -mmin -1440) in running:* | 0:?*) return ;; esac
   elif systemctl is-active --quiet $unit; then
-    echo "another command still runs there; systemctl stop $unit ends it" >&2
+    echo "another command is still running there; systemctl stop $unit stops it" >&2
     exit 1
   fi
   umask 077

@@ -16,7 +16,7 @@ pid=$(uid_processes "$uid" | while read -r each; do
   fi
 done)
 [ -n "$pid" ] || {
-  echo "the trial's pod has no process with a network of its own" >&2
+  echo "the smoke test pod has no process in its own network namespace" >&2
   exit 1
 }
 resolver=$(awk '$1 == "nameserver" {print $2; exit}' "/proc/$pid/root/etc/resolv.conf")

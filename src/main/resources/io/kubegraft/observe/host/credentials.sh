@@ -4,7 +4,7 @@
 conf=/etc/kubernetes/admin.conf
 part() { echo "--- $1"; cat "$2" | base64 | tr -d '\n'; echo; }
 [ -e "$conf" ] || [ -e "$manifest" ] || exit 0
-[ -r "$conf" ] || { echo "there is no $conf: not a control plane made by kubeadm" >&2; exit 3; }
+[ -r "$conf" ] || { echo "there is no $conf: not a kubeadm control plane" >&2; exit 3; }
 [ -r "$manifest" ] || { echo "there is no $manifest: no API server runs here" >&2; exit 3; }
 part admin.conf "$conf"
 echo "--- etcd-servers"; flag etcd-servers | base64 | tr -d '\n'; echo

@@ -10,6 +10,6 @@ list_keys() (
     case $page in *'"more":true'*) ;; *) exit 0 ;; esac
     last=$from
     from=$(echo "$keys" | tail -n 1 | cut -d ' ' -f 1 | base64 -d) skip=2
-    [ "$from" != "$last" ] || { echo "etcd has keys that are no text, and can't be listed" >&2; exit 1; }
+    [ "$from" != "$last" ] || { echo "etcd has keys that are not text, and can't be listed" >&2; exit 1; }
   done
 )

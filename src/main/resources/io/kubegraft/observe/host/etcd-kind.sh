@@ -81,7 +81,7 @@ etcd_copy() {
     etcd_mount
     from=$(etcd_program)
     if [ -z "$from" ]; then
-      echo "etcd's pod does not run, and containerd does not give its image $(etcd_image): start containerd, and pull it" >&2
+      echo "etcd's pod is not running, and containerd does not have its image $(etcd_image): start containerd, and pull it" >&2
       return 1
     fi
     rm -rf "$etcd_copied"
@@ -115,7 +115,7 @@ etcd_stop() {
     end_pod etcd 200 || :
     etcd_runs || return 0
   done
-  echo "etcd does not end" >&2
+  echo "etcd does not stop" >&2
   return 1
 }
 etcd_disable() { etcd_is_pod || systemctl disable etcd.service 2>/dev/null; }

@@ -52,7 +52,7 @@ extra() (
         printf 'stays %s|it names this host\n' "$f"
       elif printf '%s\n' "${f#"$real"}" | grep -qwF -e "$own"; then
         # A certificate has its host's name only in base64, but is often called after it.
-        printf 'stays %s|it is called after this host\n' "$f"
+        printf 'stays %s|it is named after this host\n' "$f"
       else
         printf 'lend %s\n' "$f"
       fi

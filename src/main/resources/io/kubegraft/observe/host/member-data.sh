@@ -18,7 +18,7 @@ if [ "$(head -c 2 "$program" 2>/dev/null)" = '#!' ]; then
 else
   echo "version $(env -i "$program" --version 2>/dev/null | sed -n 's/^etcd Version: //p')"
 fi
-[ -z "${ETCD_WAL_DIR:-}" ] || echo "foreign has its write-ahead log in a folder of its own, $ETCD_WAL_DIR"
+[ -z "${ETCD_WAL_DIR:-}" ] || echo "foreign has its write-ahead log in a separate directory, $ETCD_WAL_DIR"
 [ -z "$etcdutl" ] || echo 'etcdutl yes'
 if "${etcdutl:-$etcdctl}" snapshot restore --help 2>&1 | grep -q -e --bump-revision; then echo 'bumps yes'; fi
 there=$d
@@ -45,10 +45,10 @@ if etcd_runs && list=$("$etcdctl" --command-timeout=$((3 * ${timeout_factor:?}))
 elif place=$(unmounted); then
   echo "unmounted $place"
 elif [ ! -e "$d/member/snap/db" ] || ! ls "${ETCD_WAL_DIR:-$d/member/wal}"/*.wal >/dev/null 2>&1; then
-  echo "damage its data are lost: $d has no database or no log"
+  echo "damage its data is lost: $d has no database or no log"
 else
   last_start | grep -iE 'fatal|panic| C \| ' | grep -viE 'no space left|permission denied|read-only file system|already locked' |
     grep -oiE 'tocommit\([0-9]+\) is out of range|state.commit [0-9]+ is out of range|has already been bootstrapped|crc mismatch|wal: [a-z ]*|proto: [a-z ]*|failed to (open|read) WAL|failed to recover v3 backend|database snapshot file|invalid database|file size too small|fatal error: fault|cannot use none as id|checksum error|freepages|invalid freelist|page [0-9]+ already freed|page expected to be|data inconsistency' |
-    tail -n 1 | sed 's/.*/damage its data are damaged: etcd ends at its start with "&"/'
+    tail -n 1 | sed 's/.*/damage its data is corrupt: etcd exits at startup with "&"/'
 fi
 exit 0

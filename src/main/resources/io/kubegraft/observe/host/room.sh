@@ -10,7 +10,7 @@ ROOM_LEAST=65536
 room_for() {
   have=$(room_free "$2")
   if [ "$have" -lt "$1" ]; then
-    echo "no room for $3: it needs $1 kB, $have kB are free" >&2
+    echo "not enough space for $3: it needs $1 kB, $have kB are free" >&2
     exit 28
   fi
 }

@@ -163,7 +163,7 @@ site() (
   printf '%s\n' "$found" | grep '^registry .'
   # Of these a new host has none by the same path, as it has of the bundle of CAs and of the kubelet's keys.
   printf '%s\n' "$found" | sed -n 's/^file //p' | while IFS= read -r f; do
-    case $f in /run/* | /var/run/* | /etc/ssl/etcd/*) printf "stays %s|a registry's file in a folder that is not copied\n" "$f" ;; esac
+    case $f in /run/* | /var/run/* | /etc/ssl/etcd/*) printf "stays %s|a registry's file in a directory that is not copied\n" "$f" ;; esac
   done
   dns_clients | sed 's/^/dns-client /'
   cas=$(added_cas | while IFS= read -r f; do

@@ -124,7 +124,7 @@ class LoginsTest {
       delimiter = '|',
       value = {
         "ansible_connection=local|ansible_connection of n1 is local|ansible_host=127.0.0.1",
-        "ansible_connection=local ansible_host=10.0.0.1|is local|n1: ansible_connection=ssh (an sshd",
+        "ansible_connection=local ansible_host=10.0.0.1|is local|n1: ansible_connection=ssh (sshd",
         "ansible_connection=community.docker.docker|is community.docker.docker|connection=ssh",
         "ansible_ssh_executable=/opt/wrap|ansible_ssh_executable of n1 is /opt/wrap|~/.ssh/config",
         "ansible_become_method=su|ansible_become_method of n1 is su|ansible_become_method=sudo",

@@ -56,6 +56,6 @@ class EndTimeTest {
   void whatCouldMeanSeveralTimesOrNoneIsRefused(String text) {
     assertThatThrownBy(() -> EndTime.of(text, NOW))
         .isInstanceOf(InputException.class)
-        .hasMessageContaining("which is no time");
+        .hasMessageContaining("which is not a time");
   }
 }

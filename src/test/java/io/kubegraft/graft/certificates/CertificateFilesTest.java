@@ -333,7 +333,7 @@ class CertificateFilesTest {
     Work work = CertificateRenewal.within(Duration.ZERO, files(KUBELET_SERVING, SERVING));
 
     assertThatThrownBy(() -> work.act((_, _, _) -> {}))
-        .hasMessageContainingAll("no server answers", "Rolled back");
+        .hasMessageContainingAll("no server responds", "Rolled back");
 
     sh("cmp serving.crt %s; cmp serving.key %s".formatted(SERVING, SERVING_KEY));
     assertThat(sh("ls /var/lib/kubelet/pki/")).doesNotContain("kubegraft");
@@ -426,7 +426,7 @@ class CertificateFilesTest {
             .formatted(EC, SERVING, SERVING_KEY));
 
     assertThatThrownBy(() -> install(files(KUBELET_SERVING, SERVING)))
-        .hasMessageContaining("not that of its CA");
+        .hasMessageContaining("not belong to its CA");
     sh("cmp own.crt " + SERVING);
   }
 

@@ -240,7 +240,7 @@ class AddressReleaseTest {
       leaver.files.port("10.0.0.100", 8443, silent.getLocalPort());
 
       assertThatThrownBy(() -> release(leaver, ApiFront.KUBE_VIP_SET).act((_, _, _) -> {}))
-          .hasMessageContaining("no other control plane answers at 10.0.0.100:8443");
+          .hasMessageContaining("no other control plane responds at 10.0.0.100:8443");
 
       AddressSharingTest.gets(leaver, "10.0.0.100");
     }

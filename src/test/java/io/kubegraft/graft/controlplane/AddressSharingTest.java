@@ -203,7 +203,7 @@ class AddressSharingTest {
     newcomer.startKeepalived();
 
     assertThatThrownBy(() -> shared("keepalived"))
-        .hasMessageContaining("an instance for another address than 10.0.0.100");
+        .hasMessageContaining("an instance for an address other than 10.0.0.100");
     assertThat(newcomer.files.text(KeepalivedConfig.PATH)).isEqualTo(own);
 
     newcomer.files.file(KeepalivedConfig.PATH, "");

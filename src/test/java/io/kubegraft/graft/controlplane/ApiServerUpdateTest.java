@@ -263,7 +263,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
   void aNameThatLacksGivesANewPairAndTheOldOneIsKept() throws IOException {
     ApiServerUpdate work = work(List.of("node1", "node2", "10.0.0.2"), ONE, TWO);
     assertThat(work.act((_, _, _) -> {}))
-        .isEqualTo("certificate made for 10.0.0.2, node2; --etcd-servers=" + ONE + "," + TWO);
+        .isEqualTo("certificate issued for 10.0.0.2, node2; --etcd-servers=" + ONE + "," + TWO);
     work.verify((_, _, _) -> {});
 
     assertThat(host.text("/etc/kubeadm-was-called")).isEqualTo("init phase certs apiserver\n");
@@ -506,7 +506,7 @@ class ApiServerUpdateTest extends AgainstFakeApi {
                             + ONE
                             + ","
                             + CRASHES
-                            + ": timed out after 8 s: k8s-node1: its API server does not run yet")
+                            + ": timed out after 8 s: k8s-node1: its API server is not running yet")
                     .hasMessageContaining("F1127 unknown flag")
                     .hasMessageContaining(
                         "Rolled back to the old manifest, with --etcd-servers=" + ONE + ".")

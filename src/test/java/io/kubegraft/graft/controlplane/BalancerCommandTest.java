@@ -49,6 +49,6 @@ class BalancerCommandTest {
   @Test
   void oneThatDoesNotEndIsEnded() {
     assertThatThrownBy(() -> command(true, "sleep 60 #").act((_, _, _) -> {}))
-        .hasMessageContaining("it did not end within 2 s");
+        .hasMessageContaining("it did not finish within 2 s");
   }
 }

@@ -342,7 +342,7 @@ class ControlPlaneUpgradeTest extends AgainstFakeApi {
         FLAGS,
         "KUBELET_KUBEADM_ARGS=\"--rotate-server-certificates --container-runtime-endpoint=x\"");
 
-    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).hasMessageContaining("garble");
+    assertThatThrownBy(() -> upgrade().act((_, _, _) -> {})).hasMessageContaining("corrupt");
     assertThat(host.has("/run/called")).isFalse();
   }
 }

@@ -90,7 +90,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
     second(1);
 
     assertThatThrownBy(() -> upgrade(2).act((_, _, _) -> {}))
-        .hasMessageContainingAll("did not get ready", "coredns-secondary: 2 pods are ready");
+        .hasMessageContainingAll("did not become ready", "coredns-secondary: 2 pods are ready");
 
     assertThat(fake.get(DEPLOYMENT + "-secondary").toString()).contains(OLD);
     assertThat(fake.get(DEPLOYMENT).toString()).contains(NEW);
@@ -108,7 +108,7 @@ class DnsUpgradeTest extends AgainstFakeApi {
 
       assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
           .hasMessageContainingAll(
-              "CoreDNS v1.14.6 did not get ready", "The rollback to " + OLD + " failed");
+              "CoreDNS v1.14.6 did not become ready", "The rollback to " + OLD + " failed");
     }
   }
 
@@ -125,13 +125,14 @@ class DnsUpgradeTest extends AgainstFakeApi {
         """);
 
     assertThatThrownBy(() -> upgrade(1).act((_, _, _) -> {}))
-        .hasMessageContaining("1 have another image; no node takes one new pod: 2 node(s) didn't");
+        .hasMessageContaining(
+            "1 have another image; no node can schedule a new pod: 2 node(s) didn't");
   }
 
   @Test
   void whereNewPodsDoNotGetReadyTheOldImageComesBack() {
     assertThatThrownBy(() -> upgrade(1).act((_, _, _) -> {}))
-        .hasMessageContaining("CoreDNS v1.14.6 did not get ready");
+        .hasMessageContaining("CoreDNS v1.14.6 did not become ready");
 
     assertThat(fake.get(DEPLOYMENT).toString()).contains(OLD);
     assertThat(fake.get(CONFIG).toString()).contains("imageTag: v1.12.4");

@@ -232,7 +232,7 @@ class KeepalivedUpdateTest {
     host.sh("mkdir /run/keepalived.data");
 
     assertThat(new RunningKeepalived(host).lack(API, List.of(), List.of(), false).orElseThrow())
-        .contains("it is not known what it has loaded");
+        .contains("its loaded configuration is unknown");
   }
 
   @Test
@@ -244,7 +244,7 @@ class KeepalivedUpdateTest {
 
     assertThat(unclearInThePlan())
         .extracting(Unclear::change)
-        .containsExactly("let keepalived 2 or newer run");
+        .containsExactly("upgrade to keepalived 2 or newer");
   }
 
   private List<Unclear> unclearInThePlan() {
@@ -297,7 +297,7 @@ class KeepalivedUpdateTest {
   @Test
   void aStateUnderAnotherNameIsRefusedUntilItsSettingIsTakenOut() {
     running("global_defs {\n  instance ours\n  data_use_instance\n}\n" + PLAIN);
-    assertRefusedWith("take data_use_instance out, and reload keepalived");
+    assertRefusedWith("remove data_use_instance, and reload keepalived");
 
     host.sh(
         "sed -i /data_use_instance/d /etc/keepalived/keepalived.conf; kill -HUP $(cat /run/main)");

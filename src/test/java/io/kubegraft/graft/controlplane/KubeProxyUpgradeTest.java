@@ -113,7 +113,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
             new KubeProxyUpgrade(api, Version.parse("v1.37.0").orElseThrow())
                 .settle((_, _, _) -> {}))
         .hasMessageContainingAll(
-            "kube-proxy v1.36.3 does not run on b", "Rolled back to own.example/kube-proxy:" + OLD);
+            "kube-proxy v1.36.3 is not running on b", "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(fake.get(SET).toString()).doesNotContain(NEW);
   }
 
@@ -134,7 +134,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
 
     assertThatThrownBy(() -> roll(30))
         .hasMessageContainingAll(
-            "kube-proxy v1.36.3 does not run on b", "Rolled back to own.example/kube-proxy:" + OLD);
+            "kube-proxy v1.36.3 is not running on b", "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(isNew()).isFalse();
   }
 
@@ -142,7 +142,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   void beingReadyBetweenTwoRestartsIsNotRunning() {
     replacing(RUNS, true, "a", "b");
 
-    assertThatThrownBy(() -> roll(2)).hasMessageContaining("0 new pods of kube-proxy are ready");
+    assertThatThrownBy(() -> roll(2)).hasMessageContaining("0 new kube-proxy pods are ready");
     assertThat(isNew()).isFalse();
   }
 
@@ -150,7 +150,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   void aNodeThatIsOffHoldsTheDaemonSetAndIsNamed() {
     node("c", "Unknown");
 
-    assertThat(roll(30)).get().asString().contains("not tried", "the pod on c");
+    assertThat(roll(30)).get().asString().contains("not tested", "the pod on c");
     assertThat(isNew()).isTrue();
   }
 
@@ -158,7 +158,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
   void aPodThatWasBrokenBeforeIsNotBlamedOnTheNewImage() {
     pod("a", OLD, ENDS, 9);
 
-    assertThat(roll(30)).get().asString().contains("not tried", "the pod on a");
+    assertThat(roll(30)).get().asString().contains("not tested", "the pod on a");
   }
 
   @Test
@@ -174,7 +174,7 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
     pod("b", NEW, ENDS, 3);
 
     assertThatThrownBy(() -> upgrade(1).awaitAll((_, _, _) -> {}))
-        .hasMessageContaining("kube-proxy on b, c does not run as v1.36.3");
+        .hasMessageContaining("kube-proxy on b, c is not running as v1.36.3");
 
     api.kubeProxy().setImage(IMAGE + NEW);
     replacing(RUNS, false, "b", "c");

@@ -38,7 +38,7 @@ class LocalProxyStartTest {
 
     assertThatThrownBy(() -> start().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("it has an nginx of its own");
+        .hasMessageContaining("it already runs an nginx ");
     assertThat(host.text(CONF)).isEqualTo("http { server { listen 80; } }\n");
   }
 

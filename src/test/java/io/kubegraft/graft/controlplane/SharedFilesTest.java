@@ -87,7 +87,7 @@ class SharedFilesTest {
     Files.delete(donor.path(ENCRYPTION));
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("k8s-node1: no longer there: " + ENCRYPTION);
+        .hasMessageContaining("k8s-node1: no longer present: " + ENCRYPTION);
     assertThat(newcomer.has(KEY)).isFalse();
   }
 

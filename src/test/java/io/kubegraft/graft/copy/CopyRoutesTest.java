@@ -64,7 +64,7 @@ class CopyRoutesTest {
 
     assertThatThrownBy(() -> copy(routes))
         .hasMessageContaining("k8s-node4")
-        .hasMessageContaining("exit status 2");
+        .hasMessageContaining("exited with status 2");
   }
 
   @Test

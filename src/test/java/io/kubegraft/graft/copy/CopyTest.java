@@ -53,7 +53,7 @@ class CopyTest {
             () -> copy("head -c 3000000 /dev/zero; exit 4", "cat >/dev/null && touch " + proof))
         .isInstanceOf(RemoteException.class)
         .hasMessageContaining("k8s-node4")
-        .hasMessageContaining("exit status 4");
+        .hasMessageContaining("exited with status 4");
     assertThat(proof).doesNotExist();
   }
 
@@ -61,7 +61,7 @@ class CopyTest {
   void aSenderThatFailsBeforeItsFirstByteIsReported() {
     assertThatThrownBy(() -> copy("exit 5", "cat >/dev/null"))
         .hasMessageContaining("k8s-node4")
-        .hasMessageContaining("exit status 5");
+        .hasMessageContaining("exited with status 5");
   }
 
   @Test
@@ -70,14 +70,14 @@ class CopyTest {
             () -> copy("head -c " + WHOLE + " /dev/zero", "head -c 10 >/dev/null; exit 3"))
         .isInstanceOf(RemoteException.class)
         .hasMessageContaining("k8s-node6")
-        .hasMessageContaining("exit status 3");
+        .hasMessageContaining("exited with status 3");
   }
 
   @Test
   void aReceiverThatFailsAtOnceIsReportedEvenIfNothingIsEverSent() {
     assertThatThrownBy(() -> copy("exec sleep 1", "exit 7"))
         .hasMessageContaining("k8s-node6")
-        .hasMessageContaining("exit status 7");
+        .hasMessageContaining("exited with status 7");
   }
 
   @Test

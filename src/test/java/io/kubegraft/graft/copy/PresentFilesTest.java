@@ -81,10 +81,10 @@ class PresentFilesTest {
 
     assertThatThrownBy(
             () -> present("folder").requireNoObstacle(model("folder", Kind.FILE, "644", "root")))
-        .hasMessageEndingWith("found a folder, expected a file");
+        .hasMessageEndingWith("found a directory, expected a file");
     assertThatThrownBy(
             () -> present("file").requireNoObstacle(model("file", Kind.FOLDER, "755", "root")))
-        .hasMessageEndingWith("found a file, expected a folder");
+        .hasMessageEndingWith("found a file, expected a directory");
   }
 
   @Test

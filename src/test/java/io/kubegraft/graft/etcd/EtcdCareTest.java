@@ -172,7 +172,7 @@ class EtcdCareTest {
             kind -> kind.name().equals("secrets") && kind.bytes() / kind.objects() / 1000 == 500);
     OwnStore own = new OwnStore(host);
     StoreAction.Disarm disarm = new StoreAction.Disarm(7_000_000);
-    assertThatThrownBy(() -> own.disarm(disarm)).hasMessageContaining("fill its quota");
+    assertThatThrownBy(() -> own.disarm(disarm)).hasMessageContaining("fill etcd's quota");
 
     hosts.etcdctl(1, "del --prefix /registry/secrets/");
     own.compact();

@@ -81,7 +81,7 @@ class EtcdGraftTest {
     assertThat(hosts.host(3).path("/run/systemd/system/etcd.service.d")).doesNotExist();
     for (int number = 2; number <= 3; number++) {
       assertThat(hosts.certify(number).check()).isTrue();
-      assertThat(hosts.copy(number).check()).as("the list of members is kept").isTrue();
+      assertThat(hosts.copy(number).check()).as("the member list is kept").isTrue();
       assertThat(hosts.add(number).check()).isTrue();
       assertThat(hosts.promote(number).check()).isTrue();
     }
@@ -148,7 +148,8 @@ class EtcdGraftTest {
     assertThat(failure)
         .hasMessageContaining("k8s-node2: connection lost")
         .hasMessageContaining(
-            "Member %s (%s) is still on etcd's list; it has no vote", learner, hosts.peerUrl(2));
+            "Member %s (%s) is still in etcd's member list; it is a learner",
+            learner, hosts.peerUrl(2));
     assertThat(hosts.state().voters()).hasSize(1);
     RealEtcdHosts.carryOut(hosts.add(2));
     RealEtcdHosts.carryOut(hosts.promote(2));
@@ -194,7 +195,7 @@ class EtcdGraftTest {
           .isInstanceOf(StepException.class)
           .hasMessageContaining("etcd stopped 3 times on this host")
           .hasMessageContaining("address already in use")
-          .hasMessageContaining("It was removed from etcd again. It never had a vote");
+          .hasMessageContaining("It was removed from etcd again. It was never a voter");
     }
     assertOneHealthyMember();
     assertNothingIsLeftOn(hosts.host(2));
@@ -240,7 +241,7 @@ class EtcdGraftTest {
 
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(hosts.add(2)))
         .hasMessageContaining("no progress for 4 s")
-        .hasMessageContaining("etcd does not answer clients yet")
+        .hasMessageContaining("etcd does not respond to clients yet")
         .hasMessageContaining("It was removed from etcd again");
     assertThat(starts()).isEqualTo(2);
     assertOneHealthyMember();
@@ -361,7 +362,7 @@ class EtcdGraftTest {
     hosts.makeReady(3);
     hosts.api().addLearner(hosts.state(), hosts.peerUrl(2));
 
-    assertThat(RealEtcdHosts.carryOut(hosts.preflight(3))).contains("are good");
+    assertThat(RealEtcdHosts.carryOut(hosts.preflight(3))).contains("passed");
   }
 
   /// As somebody else may have left it: added with a vote, and never started.
@@ -458,7 +459,7 @@ class EtcdGraftTest {
           .isInstanceOf(StepException.class)
           .hasMessageContaining("k8s-node3 can't become an etcd member")
           .hasMessageContaining(
-              port + " can't be reached from k8s-node1 (no answer within 3 s): a firewall?")
+              port + " can't be reached from k8s-node1 (no response within 3 s): a firewall?")
           .hasMessageContaining(port + " can't be reached from k8s-node2")
           .hasMessageContaining("Nothing was added")
           .satisfies(e ->

@@ -357,7 +357,7 @@ class EtcdSnapshotTest {
         .isInstanceOfSatisfying(
             StepException.class,
             e -> assertThat(e.next().inWords(Operator.unknown())).contains("df -h " + FOLDER))
-        .hasMessageContaining("the disk became full while it was written");
+        .hasMessageContaining("the disk filled up while it was written");
     assertThat(files()).isEmpty();
   }
 
@@ -380,7 +380,7 @@ class EtcdSnapshotTest {
         """);
 
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(snapshot(5)))
-        .hasMessageContaining("the disk became full while it was written");
+        .hasMessageContaining("the disk filled up while it was written");
     assertThat(files()).isEmpty();
   }
 

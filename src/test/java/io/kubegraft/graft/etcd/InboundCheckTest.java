@@ -54,9 +54,9 @@ class InboundCheckTest {
     try (SilentPort silent = SilentPort.at(NEWCOMER, peer)) {
       assertThat(look("k8s-node1", "k8s-node2").closed())
           .containsExactly(
-              "127.83.0.93:%d can't be reached from k8s-node1 (no answer within 3 s): a firewall?"
+              "127.83.0.93:%d can't be reached from k8s-node1 (no response within 3 s): a firewall?"
                   .formatted(silent.port()),
-              "127.83.0.93:%d can't be reached from k8s-node2 (no answer within 3 s): a firewall?"
+              "127.83.0.93:%d can't be reached from k8s-node2 (no response within 3 s): a firewall?"
                   .formatted(silent.port()));
     }
   }

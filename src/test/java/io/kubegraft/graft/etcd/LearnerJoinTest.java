@@ -18,10 +18,10 @@ final class LearnerJoinTest {
 
   @Test
   void aVoterThatNeverStartedIsNotSaidToHaveHadNoVote() {
-    assertThat(LearnerJoin.voteOf(member(true))).contains("never had a vote");
+    assertThat(LearnerJoin.voteOf(member(true))).contains("never a voter");
     assertThat(LearnerJoin.voteOf(member(false)))
-        .contains("added with a vote")
-        .doesNotContain("never had a vote", "quorum is unchanged");
+        .contains("added as a voter")
+        .doesNotContain("never a voter", "quorum is unchanged");
   }
 
   private static EtcdMember member(boolean learner) {

@@ -117,7 +117,7 @@ class LostQuorumTest {
     String before = everything();
     loseTwo();
     RealEtcdHosts.carryOut(copy());
-    for (String when : List.of("dropping the lost members from its list", "starting etcd")) {
+    for (String when : List.of("removing the lost members from its member list", "starting etcd")) {
       assertThatThrownBy(() ->
               alone(21)
                   .act((text, _, _) -> {
@@ -211,7 +211,7 @@ class LostQuorumTest {
     for (Work work : List.of(copy(), alone(21), aside(1))) {
       assertThatThrownBy(() -> RealEtcdHosts.carryOut(work))
           .isInstanceOf(StepException.class)
-          .hasMessageContaining("sees a leader again");
+          .hasMessageContaining("has a leader again");
     }
     assertThat(hosts.life(1)).isEqualTo(life);
     assertThat(asides(1)).isEmpty();
@@ -225,7 +225,7 @@ class LostQuorumTest {
 
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(copy()))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("no room for a copy of /var/lib/etcd");
+        .hasMessageContaining("no space for a copy of /var/lib/etcd");
     assertThat(asides(1)).isEmpty();
     assertThat(state(1)).isEqualTo("ActiveState=active");
   }

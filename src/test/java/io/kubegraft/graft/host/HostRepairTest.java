@@ -264,7 +264,7 @@ class HostRepairTest {
 
     assertThatThrownBy(() -> mend(host("sh"), List.of(forward())))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("done only in part")
+        .hasMessageContaining("only partly done")
         .hasMessageContaining(
             "99-hardening.conf will set net.ipv4.ip_forward to 0 at the next boot");
 

@@ -168,7 +168,7 @@ class ImageCopyTest {
   void whatIsThereWithTheDonorsDigestIsNotSentAndSaid() {
     has(newcomer, NGINX);
 
-    assertThat(done(copy())).startsWith("2 images, ").endsWith("; 1 was there already");
+    assertThat(done(copy())).startsWith("2 images, ").endsWith("; 1 was already present");
 
     assertThat(calls(donor, "export")).noneMatch(call -> call.contains(NGINX));
   }
@@ -307,8 +307,8 @@ class ImageCopyTest {
     ImagePull pull = new ImagePull(silent, "linux/amd64");
     java.time.Duration limit = java.time.Duration.ofSeconds(60);
 
-    assertThat(pull.trouble(PAUSE, limit)).contains("no answer from registry.k8s.io within 60 s");
-    assertThat(pull.trouble(PROXY, limit)).contains("registry.k8s.io did not answer");
+    assertThat(pull.trouble(PAUSE, limit)).contains("no response from registry.k8s.io within 60 s");
+    assertThat(pull.trouble(PROXY, limit)).contains("registry.k8s.io did not respond");
     assertThat(pull.trouble(other, limit)).isEmpty();
   }
 

@@ -113,7 +113,7 @@ class ReleaseSendingTest {
     Files.writeString(release.resolve("kubelet"), "another kubelet");
 
     assertThatThrownBy(() -> sending().act((_, _, _) -> {}))
-        .hasMessageContaining("another checksum than when it was fetched");
+        .hasMessageContaining("a different checksum than when it was fetched");
     assertThat(first.has(KUBELET)).isFalse();
   }
 

@@ -23,7 +23,7 @@ class KubeadmOutputTest {
             """
             error execution phase preflight: [preflight] Some fatal errors occurred:
             \t[ERROR Port-10250]: Port 10250 is in use
-            --- kubeadm before that:
+            --- earlier kubeadm output:
             [preflight] Running pre-flight checks
             \t[WARNING Hostname]: hostname "k8s-node6" could not be reached
             --- kubelet log:
@@ -34,7 +34,7 @@ class KubeadmOutputTest {
   @Test
   void withoutAWordOfErrorTheLastLineIsTheReason() {
     assertThat(KubeadmOutput.reasonFirst("[preflight] Running\nKilled\n"))
-        .isEqualTo("Killed\n--- kubeadm before that:\n[preflight] Running");
+        .isEqualTo("Killed\n--- earlier kubeadm output:\n[preflight] Running");
   }
 
   @Test

@@ -86,7 +86,7 @@ class DrainNodeTest {
 
     assertThatThrownBy(() -> drain(1).act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("not evicted: default/a-stuck: it answers " + status);
+        .hasMessageContaining("not evicted: default/a-stuck: it returns " + status);
     assertThat(api.paths(PODS)).containsExactly(PODS + "a-stuck");
   }
 
@@ -176,9 +176,9 @@ class DrainNodeTest {
 
     assertThat(failed.getMessage())
         .contains(
-            "default/held: it has ended, and is held by finalizer example.org/backup",
+            "default/held: it has terminated, and is held by finalizer example.org/backup",
             "default/slow: its grace period of 3600 s lasts until 2999-01-01T00:00:00Z",
-            "default/stuck: its grace period is over, and the kubelet has not ended it");
+            "default/stuck: its grace period is over, and the kubelet has not terminated it");
     assertThat(failed.next().inWords(Operator.unknown()))
         .startsWith("kubectl -n default patch pod held --type=merge")
         .contains("--drain-timeout 3660", "kubectl -n default describe pod stuck")
@@ -193,7 +193,7 @@ class DrainNodeTest {
     StepException failed = failedDrain();
 
     assertThat(failed.getMessage())
-        .contains("default/web: no kubelet ends it, the node is NotReady");
+        .contains("default/web: no kubelet can terminate it, the node is NotReady");
     assertThat(failed.next().inWords(Operator.unknown())).contains("--offline");
   }
 

@@ -151,7 +151,7 @@ class HostCleaningTest {
         """);
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
-        .hasMessageContaining("a1: no answer in time");
+        .hasMessageContaining("a1: no response in time");
   }
 
   @Test
@@ -244,7 +244,7 @@ class HostCleaningTest {
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("k8s-node6: its container runtime does not say")
+        .hasMessageContaining("k8s-node6: its container runtime does not list its pods")
         .hasMessageContaining("connection refused")
         .satisfies(e ->
             assertThat(((StepException) e).problem().next().hints().toString())
@@ -295,7 +295,7 @@ class HostCleaningTest {
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("nothing was removed: pods run there");
+        .hasMessageContaining("nothing was removed: pods are running there");
     assertThat(host.path("/run/pods").toFile().list()).contains("a1", "b2");
   }
 
@@ -310,7 +310,7 @@ class HostCleaningTest {
     host.file(KUBELET_CONF, "");
 
     assertThatThrownBy(() -> work().act((_, _, _) -> {}))
-        .hasMessageContaining("nothing was removed: pods run there");
+        .hasMessageContaining("nothing was removed: pods are running there");
   }
 
   @Test

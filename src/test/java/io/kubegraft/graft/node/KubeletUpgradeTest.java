@@ -134,7 +134,7 @@ class KubeletUpgradeTest extends AgainstFakeApi {
     kubeletRefuses(() -> host.text("/usr/local/bin/kubelet").equals("new"));
 
     assertThatThrownBy(() -> upgrade().act((_, _, _) -> {}))
-        .hasMessageContaining("k8s-node4: the kubelet can't be asked for its pods: it answers 403");
+        .hasMessageContaining("k8s-node4: the kubelet's pods can't be listed: it returns 403");
     assertThat(host.text("/usr/local/bin/kubelet")).endsWith("echo old");
   }
 

@@ -213,7 +213,7 @@ class NodeFilesTest {
     mode(donor, "/var/lib/kubelet/config.json", "rw-------");
 
     assertThatThrownBy(() -> work(List.of()).check())
-        .hasMessageContaining("/var/lib/kubelet/config.json: (only root may read it)")
+        .hasMessageContaining("/var/lib/kubelet/config.json: (readable only by root)")
         .hasMessageNotContaining("c2VjcmV0");
   }
 

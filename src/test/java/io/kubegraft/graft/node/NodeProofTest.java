@@ -78,7 +78,7 @@ class NodeProofTest extends AgainstFakeApi {
     running();
     tainted(Grafting.KEY, "node.cloudprovider.kubernetes.io/uninitialized");
 
-    assertThat(failure()).hasMessageContaining("uninitialized:NoSchedule keeps workloads away");
+    assertThat(failure()).hasMessageContaining("uninitialized:NoSchedule repels workloads");
     assertThat(api.nodes().named("node6").orElseThrow().taints()).contains(Grafting.TAINT);
 
     tainted(Grafting.KEY, "site", "node.kubernetes.io/unschedulable");
@@ -144,7 +144,7 @@ class NodeProofTest extends AgainstFakeApi {
 
     assertThat(said)
         .contains(
-            "waiting: k8s-node6: the pod of DaemonSet kube-system/calico-node is not there yet:"
+            "waiting: k8s-node6: the pod of DaemonSet kube-system/calico-node is not created yet:"
                 + " FailedCreate: "
                 + DENIED);
     assertThat(failure).hasMessageContaining("FailedCreate: " + DENIED);
@@ -158,7 +158,7 @@ class NodeProofTest extends AgainstFakeApi {
   void whatHappenedBeforeTheNodeCameIsNotTheReason() {
     event("DaemonSet", "calico-node", "FailedCreate", DENIED, "2026-11-23T03:00:00Z");
 
-    assertThat(failure()).hasMessageEndingWith("calico-node is not there yet");
+    assertThat(failure()).hasMessageEndingWith("calico-node is not created yet");
   }
 
   @Test
@@ -203,7 +203,7 @@ class NodeProofTest extends AgainstFakeApi {
     assertThat(failure)
         .hasMessageContaining(
             "k8s-node6: node is NotReady: container runtime network not ready: cni plugin not"
-                + " initialized; the pod of DaemonSet kube-system/calico-node is not there yet")
+                + " initialized; the pod of DaemonSet kube-system/calico-node is not created yet")
         .hasMessageContaining(DENIED)
         .hasMessageContaining("what the kubelet said");
     assertThat(next(failure))

@@ -67,10 +67,10 @@ class PackageInstallTest {
 
   @Test
   void aptGetsTheInventorysProxyAndNobodyItsPassword() throws IOException {
-    PackageInstall install = on("echo \"E: no answer from $http_proxy\"; exit 100");
+    PackageInstall install = on("echo \"E: no response from $http_proxy\"; exit 100");
 
     assertThatThrownBy(() -> install.act((_, _, _) -> {}))
-        .hasMessageContaining("no answer from http://joe:***@127.0.0.1:1");
+        .hasMessageContaining("no response from http://joe:***@127.0.0.1:1");
   }
 
   @Test

@@ -121,7 +121,7 @@ class RuntimeUpgradeTest {
 
     assertThatThrownBy(() -> upgrade.act((_, _, _) -> {}))
         .hasMessageContainingAll(
-            "containerd does not serve kubelets", "The rollback to containerd v2.2.9 failed");
+            "containerd does not serve the CRI", "The rollback to containerd v2.2.9 failed");
   }
 
   @Test

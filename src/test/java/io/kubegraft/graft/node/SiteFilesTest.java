@@ -340,7 +340,7 @@ class SiteFilesTest {
   void aNodeFileThatTheInventoryNamesIsStillRewritten() {
     extras = List.of("/etc/kubernetes/kubelet.env");
 
-    assertThat(notes(bring())).doesNotContain("as they are");
+    assertThat(notes(bring())).doesNotContain("copied unchanged");
     assertThat(newcomer.text("/etc/kubernetes/kubelet.env")).contains("k8s-node6");
   }
 

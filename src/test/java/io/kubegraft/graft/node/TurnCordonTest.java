@@ -106,7 +106,7 @@ class TurnCordonTest extends AgainstFakeApi {
     node("{\"unschedulable\": true}");
 
     assertThatThrownBy(() -> cordon().act((_, _, _) -> {}))
-        .hasMessageContaining("somebody has cordoned node node4");
+        .hasMessageContaining("someone has cordoned node node4");
     assertThat(live().labels()).doesNotContainKey(TurnAction.LABEL);
   }
 

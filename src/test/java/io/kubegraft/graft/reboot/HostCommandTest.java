@@ -26,7 +26,7 @@ class HostCommandTest {
             command.act((text, _, _) -> {
               throw new IllegalStateException(text);
             }))
-        .hasMessageContaining("the package manager is in use");
+        .hasMessageContaining("the package manager is locked");
     assertThat(host.has("/run/started")).isFalse();
   }
 }

@@ -69,7 +69,7 @@ class PackageLockTest {
     assertThat(output).isEqualTo(DONE);
     assertThat(told)
         .containsExactly(
-            "waiting: the package manager is in use: java, process "
+            "waiting: the package manager is locked: java, process "
                 + ProcessHandle.current().pid());
   }
 

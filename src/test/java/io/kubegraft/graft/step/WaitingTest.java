@@ -140,7 +140,7 @@ class WaitingTest {
                     Code.JOIN,
                     Next.none()))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("the API does not answer: connection refused");
+        .hasMessageContaining("the API does not respond: connection refused");
   }
 
   @Test

@@ -59,7 +59,7 @@ class TrialTest {
 
   @Test
   void aGoodNodeNeedsItsPodAndItsSiblings() {
-    assertThat(pass()).isEqualTo("; trial passed");
+    assertThat(pass()).isEqualTo("; smoke test passed");
     assertThat(cluster.started).hasValue(2);
   }
 
@@ -74,9 +74,9 @@ class TrialTest {
 
     assertThat(failure.code()).isEqualTo(Code.TRIAL);
     assertThat(failure)
-        .hasMessageContainingAll("node6 has failed", "keeps its taint", "- " + kind.failed());
+        .hasMessageContainingAll("node6 failed", "keeps its taint", "- " + kind.failed());
     assertThat(failure.next().inWords(Operator.unknown()))
-        .contains(kind.advice(), "apply --skip-trial");
+        .contains(kind.advice(), "apply --skip-smoke-test");
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class TrialTest {
 
     assertThat(failure())
         .hasMessageContainingAll(
-            "- " + Kind.KUBELET.failed(), "Not its fault: " + Kind.POD.failed());
+            "- " + Kind.KUBELET.failed(), "Not caused by this node: " + Kind.POD.failed());
   }
 
   @Test
@@ -169,7 +169,7 @@ class TrialTest {
         it -> it.kind() == Kind.DNS && it.from().equals("node6") && asked.incrementAndGet() < 5;
 
     assertThat(pass("node6", Optional.of("node4"), Duration.ofMinutes(1)))
-        .isEqualTo("; trial passed");
+        .isEqualTo("; smoke test passed");
   }
 
   @Test

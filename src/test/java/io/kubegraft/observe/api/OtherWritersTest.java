@@ -176,7 +176,7 @@ class OtherWritersTest extends AgainstFakeApi {
     assertThatThrownBy(() -> impatient.nodes().untaint("node6", "our"))
         .isInstanceOf(ObserveException.class)
         .hasMessageContaining("Node node6 could not be changed")
-        .hasMessageContaining("another program changed it between reading and writing")
+        .hasMessageContaining("another client changed it between read and write")
         .satisfies(e ->
             assertThat(((ObserveException) e).next())
                 .isEqualTo(Next.kubectl("get node node6 -o yaml --show-managed-fields")));
@@ -191,7 +191,7 @@ class OtherWritersTest extends AgainstFakeApi {
     assertThatThrownBy(() -> impatient.nodes().label("node6", Map.of("ours", "yes")))
         .isInstanceOf(ObserveException.class)
         .hasMessageContaining(
-            "Node node6 could not be changed: the API server asked to wait (429)");
+            "Node node6 could not be changed: the API server throttled requests (429)");
     assertThat(fake.tooEarly()).isZero();
   }
 

@@ -81,7 +81,7 @@ class PagesTest {
     @Override
     @SuppressWarnings("deprecation")
     public NodeList list(Integer limit, String from) {
-      throw new AssertionError("not asked for like that");
+      throw new AssertionError("not queried for like that");
     }
 
     List<String> names() {

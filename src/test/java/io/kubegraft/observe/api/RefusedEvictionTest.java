@@ -49,7 +49,7 @@ class RefusedEvictionTest {
     RefusedEviction held =
         refused(403, "forbidden", "NamespaceTerminating", "namespace shop is being terminated");
 
-    assertThat(held.why()).contains("its namespace shop is being deleted");
+    assertThat(held.why()).contains("its namespace shop is still terminating");
     assertThat(held.look().hints().toString()).contains("get namespace shop -o yaml");
   }
 

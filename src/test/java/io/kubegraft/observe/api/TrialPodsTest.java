@@ -75,7 +75,7 @@ class TrialPodsTest extends AgainstFakeApi {
     refuse(PODS);
 
     assertThat(note(trial).orElseThrow().text())
-        .contains("refuses the trial's pod", "403", "--skip-trial");
+        .contains("rejects the smoke test pod", "403", "--skip-smoke-test");
     assertThat(note(NodeTrial.SKIPPED)).isEmpty();
   }
 

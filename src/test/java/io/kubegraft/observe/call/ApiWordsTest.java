@@ -32,7 +32,7 @@ class ApiWordsTest extends AgainstFakeApi {
           catchThrowableOfType(KubernetesClientException.class, kube::version);
 
       assertThat(ApiWords.of(problem))
-          .isEqualTo("it answers 503: Refused")
+          .isEqualTo("it returns 503: Refused")
           .doesNotContainPattern(OF_THE_CLIENT);
     }
   }
@@ -46,7 +46,7 @@ class ApiWordsTest extends AgainstFakeApi {
       assertThat(nobody.readable(Duration.ofSeconds(30)))
           .isEqualTo(new Health.Unhealthy("connection refused"));
       assertThat(silent.readable(Duration.ofSeconds(1)))
-          .isEqualTo(new Health.Unhealthy("no answer in time"));
+          .isEqualTo(new Health.Unhealthy("no response in time"));
     }
   }
 
@@ -58,6 +58,6 @@ class ApiWordsTest extends AgainstFakeApi {
             502,
             new StatusBuilder().withCode(502).build());
 
-    assertThat(ApiWords.of(new IOException(problem))).isEqualTo("it answers 502");
+    assertThat(ApiWords.of(new IOException(problem))).isEqualTo("it returns 502");
   }
 }

@@ -35,6 +35,6 @@ class CallsTest {
     assertThatThrownBy(
             () -> Calls.get(new CompletableFuture<>(), "the API server", System.nanoTime()))
         .isInstanceOf(ObserveException.class)
-        .hasMessageContaining("the API server did not answer in time");
+        .hasMessageContaining("the API server did not respond in time");
   }
 }

@@ -81,7 +81,7 @@ class ClientTlsTest {
     "no key, server.crt, server.crt, no plain private key",
     "nothing, empty, server.crt, no plain private key",
     "no certificate, server.key, empty, no certificate",
-    "half a certificate, server.key, half, it is damaged"
+    "half a certificate, server.key, half, it is corrupt"
   })
   void whatIsNoKeyOrCertificateIsRefusedInWords(
       String what, String key, String certificate, String words) {

@@ -70,7 +70,7 @@ final class EtcdAnswersTest {
     List<EtcdMember> well = List.of(listed.with(Health.healthy()));
 
     assertThat(listed.name()).as("it has started").isEqualTo("11");
-    assertThat(listed.health()).isEqualTo(new Health.Unknown("not asked"));
+    assertThat(listed.health()).isEqualTo(new Health.Unknown("not queried"));
     assertThat(listed.clientUrls()).containsExactly("https://10.0.0.1:2379");
     assertThat(listed.peerUrls()).allMatch(Reported::isUrl);
     assertThat(HostPort.hostOfUrl(listed.peerUrls().getFirst())).isEqualTo("10.0.0.1");

@@ -241,7 +241,9 @@ class EtcdApiTest {
                     health ->
                         assertThat(health.why())
                             .contains(
-                                etcd.url("etcd1"), "its JSON gateway is off", "/etc/etcd.env")));
+                                etcd.url("etcd1"),
+                                "its JSON gateway is disabled",
+                                "/etc/etcd.env")));
   }
 
   @Test

@@ -24,7 +24,7 @@ final class EtcdRefusalTest {
 
     assertThat(EtcdRefusal.of("https://10.0.0.1:2379/v3/cluster/member/list", answer))
         .hasMessageContainingAll(
-            "authentication is switched on in this etcd", "etcdctl --user root auth disable");
+            "authentication is enabled in this etcd", "etcdctl --user root auth disable");
   }
 
   private static HttpResponse<String> answered(int status, String body) throws Exception {

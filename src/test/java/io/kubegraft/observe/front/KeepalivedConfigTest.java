@@ -74,7 +74,7 @@ class KeepalivedConfigTest {
           include conf.d/{a,b}.conf          | keepalived.conf:2 | plain paths
           global_defs {                      | keepalived.conf:2 | not closed
           }                                  | keepalived.conf:2 | closes no block
-          include conf.d/*                   | conf.d/api:1      | the copy
+          include conf.d/*                   | conf.d/api:1      | the backup copy
           include a.conf;include b.conf      | keepalived.conf:3 | a second time
           """)
   void whatIsNotUnderstoodIsNamedWithItsLine(String lines, String where, String why) {

@@ -112,7 +112,7 @@ class EncryptionFileTest {
           resources: [{providers: [{aescbc: {keys: [{name: 2024-01-15}]}}]}] | in quotes
           resources: [{providers: [{aesgcm: {keys: [{name: a}]}}, {aescbc: {}}]}] | later provider
           resources: [{providers: [{aesgcm: {keys: [{name: a}]}}]}, {providers: [{identity: {}}, {aesgcm: {}}]}] | later provider
-          resources: [{secret: T0xE                                         | not one document
+          resources: [{secret: T0xE                                         | not a single YAML
           """)
   void whatCannotBeRotatedIsSaidWithoutAKey(String text, String why) {
     assertThatThrownBy(() -> EncryptionFile.of(text))

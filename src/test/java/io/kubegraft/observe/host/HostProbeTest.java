@@ -309,7 +309,7 @@ class HostProbeTest {
     LocalHost host = host("sh").editing(script -> script.replace("  clock finish", "  exit 3"));
 
     assertThatThrownBy(() -> new HostProbe().look(host, HostProbe.Ask.standard()))
-        .hasMessageContaining("k8s-node6: the probe that looks at the host did not run to its end")
+        .hasMessageContaining("k8s-node6: the script that inspects the host did not finish")
         .hasMessageContaining("exit status 3")
         .isInstanceOfSatisfying(
             RemoteException.class,

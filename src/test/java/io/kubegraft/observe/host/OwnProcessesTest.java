@@ -226,7 +226,7 @@ class OwnProcessesTest {
     programs("/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs", "layer");
     programs("/var/image", "own");
     host.tool("ctr", "exit 1");
-    assertThat(run("etcd_copy 2>&1 || :")).contains("does not give its image own.example/etcd");
+    assertThat(run("etcd_copy 2>&1 || :")).contains("does not have its image own.example/etcd");
 
     host.tool(
         "ctr",

@@ -32,7 +32,7 @@ class InClusterTest {
               it.units.put("etcd", "active");
             });
 
-    assertThat(first.what()).isEqualTo("is a control plane and a member of etcd of this cluster");
+    assertThat(first.what()).isEqualTo("is a control plane and an etcd member of this cluster");
     assertThat(first.fit()).isTrue();
     assertThat(first.next().isNone()).isTrue();
     assertThat(told("k8s-node4", it -> node(it, Sample.CA)).what())
@@ -55,7 +55,7 @@ class InClusterTest {
             "is in service as a node of another cluster (CA aaaaaaaaaaaaaaaa…, API"
                 + " https://10.9.9.9:6443)");
     assertThat(other.next().inWords(Operator.unknown()))
-        .startsWith("to add it to this cluster, take it out of its own first")
+        .startsWith("to add it to this cluster, first remove it from its own")
         .doesNotContain("systemctl")
         .doesNotContain("ssh");
   }
@@ -112,7 +112,7 @@ class InClusterTest {
           it.units.put("etcd", "active");
         };
 
-    assertThat(told("db", etcd).what()).isEqualTo("is a member of etcd of this cluster");
+    assertThat(told("db", etcd).what()).isEqualTo("is an etcd member of this cluster");
     assertThat(told("k8s-node6", etcd).fit()).isFalse();
   }
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// An upgrade without `--programs`.
+/// An upgrade without `--artifacts`.
 @Timeout(60)
 class ReleaseCacheTest {
   private static final WantedVersion MINOR = WantedVersion.parse("1.36").orElseThrow();

@@ -152,7 +152,7 @@ class RenewalTest {
 
     serving.replaces = Optional.of(NOW + DAY);
 
-    assertThat(Plans.step(within(1), "renew/" + WORKER).why()).contains("has not finished");
+    assertThat(Plans.step(within(1), "renew/" + WORKER).why()).contains("did not finish");
   }
 
   @Test
@@ -181,7 +181,7 @@ class RenewalTest {
   void aControlPlaneWhoseServerIsDownHoldsUpNoOther() {
     found.on(TWO).of(APISERVER).shown = Optional.of(List.of());
 
-    assertLeftOut(all(), TWO, "could not be proven");
+    assertLeftOut(all(), TWO, "could not be verified");
     assertThat(all().changed()).containsExactly(ONE, WORKER);
   }
 
@@ -235,7 +235,7 @@ class RenewalTest {
   void aTimerIsToldOfACaThatEndsInItsTime() {
     found.on(ONE).of(CA).ends = NOW + 50 * DAY;
 
-    assertThat(within(60).notes()).anyMatch(note -> note.sentence().contains("the CA it ends"));
+    assertThat(within(60).notes()).anyMatch(note -> note.sentence().contains("the CA it expires"));
   }
 
   @Test
@@ -261,7 +261,7 @@ class RenewalTest {
   void anExpiredCaSignsNothingAndOneThatEndsFirstIsNamed() {
     found.on(ONE).of(CA).ends = NOW + 200 * DAY;
     assertThat(all().notes())
-        .anyMatch(note -> note.sentence().contains("the CA it ends 2027-08-03"));
+        .anyMatch(note -> note.sentence().contains("the CA it expires 2027-08-03"));
 
     found.on(ONE).of(CA).ends = NOW - 1;
 
@@ -276,7 +276,7 @@ class RenewalTest {
 
     found.on(ONE).of(ADMIN).ends = NOW + 29 * DAY;
 
-    assertLeftOut(all(), ONE, "/pki/admin ends");
+    assertLeftOut(all(), ONE, "/pki/admin expires");
   }
 
   static Stream<Arguments> unfit() {
@@ -288,7 +288,7 @@ class RenewalTest {
         unfit(
             "not a certificate of the node",
             host -> host.of(KUBELET_CLIENT).name = "system:node:k8s-node5"),
-        unfit("too old to come back", host -> host.kubelet = "v1.10.1"),
+        unfit("too old to rejoin", host -> host.kubelet = "v1.10.1"),
         unfit(
             "has the key of its CA",
             host -> {
@@ -403,10 +403,10 @@ class RenewalTest {
                     RoundsTest.pod("DaemonSet"), true, true, true, false, true, List.of())));
 
     assertThat(extended(7300, NOW - 1, pods).notes())
-        .anyMatch(
-            note -> note.sentence().contains("before you go on") && note.lines().contains("a/db"));
+        .anyMatch(note ->
+            note.sentence().contains("before you continue") && note.lines().contains("a/db"));
     assertThat(extended(7300, NOW + DAY, pods).notes())
-        .noneMatch(note -> note.sentence().contains("before you go on"));
+        .noneMatch(note -> note.sentence().contains("before you continue"));
   }
 
   @Test
@@ -468,15 +468,14 @@ class RenewalTest {
                 ONE + ".admin",
                 new Answer("bad", "3", Optional.of("it lacks a name")),
                 ONE + ".controller-manager",
-                new Answer("of last year", "1f", Optional.of("no key waits")),
+                new Answer("of last year", "1f", Optional.of("there is no pending key")),
                 ONE + ".scheduler",
-                new Answer("in use", "1f", Optional.of("no key waits"))));
+                new Answer("in use", "1f", Optional.of("there is no pending key"))));
 
     assertThat(batch(plan, "renew/" + ONE).items())
         .flatMap(it -> it.answer().stream().toList())
         .containsExactly("good");
-    assertLeftOut(
-        plan, ONE, "out/k8s-node1.admin.crt can't take the place of /pki/admin: it lacks a name");
+    assertLeftOut(plan, ONE, "out/k8s-node1.admin.crt can't replace /pki/admin: it lacks a name");
     assertThat(
             plan.steps().stream()
                 .map(step -> step.action().inWords())

@@ -103,7 +103,7 @@ class RevivalTest {
     assertThat(found.survey().expired(use -> use == ADMIN))
         .singleElement()
         .asString()
-        .endsWith("but its clock is 365 days ahead of that of this machine");
+        .endsWith("but its clock is 365 days ahead of this machine's");
   }
 
   @Test
@@ -113,6 +113,6 @@ class RevivalTest {
     found.on(TWO).of(ETCD_SERVER).ends = NOW;
 
     assertThat(Recovery.despite(found.survey()).orElseThrow().next())
-        .isEqualTo(Next.kubegraft("certs renew").as("brings all members back that are on"));
+        .isEqualTo(Next.kubegraft("certs renew").as("recovers all members that are powered on"));
   }
 }

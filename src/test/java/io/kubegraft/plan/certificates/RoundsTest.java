@@ -129,7 +129,7 @@ class RoundsTest {
     run("finish");
 
     keyring.assertOnly("old");
-    assertThat(refusal(plan("back"))).contains("no way back");
+    assertThat(refusal(plan("back"))).contains("rollback");
   }
 
   @Test
@@ -137,7 +137,7 @@ class RoundsTest {
     run();
     keyring.rotations.replaceAll(it -> it.at(Stage.SERVE, List.of()));
 
-    assertThat(refusal(plan("back"))).contains("round 3 has begun", "certs rotate ca --finish");
+    assertThat(refusal(plan("back"))).contains("round 3 has started", "certs rotate ca --finish");
     assertThat(turns(plan())).contains("drop " + ONE);
   }
 
@@ -260,7 +260,7 @@ class RoundsTest {
     cluster.nodes.remove(WORKER);
     state = cluster.state();
 
-    assertThat(refusal(plan())).contains("were deleted", WORKER, "take them out");
+    assertThat(refusal(plan())).contains("were deleted", WORKER, "remove them");
 
     spec = spec.only(host -> !host.name().equals(WORKER));
     keyring.hosts.remove(WORKER);
@@ -462,7 +462,7 @@ class RoundsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "USE, old, old, old, lacks the CA that stays",
+    "USE, old, old, old, lacks the CA that will be kept",
     "USE, old new, old, old,",
     "READY, old new, old, old, admin is still|kubelet-client is still",
     "SERVE, old new, new, old,",

@@ -163,7 +163,7 @@ class WorkersTest {
     Plan plan = renewal(RenewalRequest.ALL);
 
     assertThat(issued(plan)).isEmpty();
-    assertThat(leftOut(plan)).contains("no node of this cluster");
+    assertThat(leftOut(plan)).contains("no longer a node of this cluster");
   }
 
   @Test

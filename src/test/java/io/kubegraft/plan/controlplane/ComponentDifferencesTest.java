@@ -242,7 +242,7 @@ class ComponentDifferencesTest {
                 "apiServer:\n  extraEnvs: [{name: GOGC}]\n");
 
     // Proxy variables are kept.
-    assertThat(changedByUpgrade(control)).endsWith("has them: kube-apiserver env GODEBUG");
+    assertThat(changedByUpgrade(control)).endsWith("kubeadm-config: kube-apiserver env GODEBUG");
     assertThat(changedByUpgrade(control.patched("kube-apiserver.yaml", "env"))).isEmpty();
   }
 
@@ -268,7 +268,7 @@ class ComponentDifferencesTest {
         new RecordedControlPlane("2.31")
             .edited("kube-scheduler", is.replace('~', '\n'), to.replace('~', '\n'));
 
-    assertThat(changedByUpgrade(control)).endsWith("has them: kube-scheduler " + named);
+    assertThat(changedByUpgrade(control)).endsWith("kubeadm-config: kube-scheduler " + named);
     assertThat(lostByHand(control)).isEmpty();
     assertThat(changedByUpgrade(control.patched("kube-scheduler.yaml", named.split(" ")[0])))
         .isEmpty();
@@ -296,7 +296,7 @@ class ComponentDifferencesTest {
                 "  containers:\n  - {name: kms, image: 'kms:v1', args: [--key=a]}\n");
 
     assertThat(differences(control)).isEmpty();
-    assertThat(lostByHand(control)).endsWith("by hand: container kms");
+    assertThat(lostByHand(control)).endsWith("manual edits: container kms");
     assertThat(lostByHand(control.patched("kube-apiserver.yaml", "limits"))).isNotEmpty();
     assertThat(lostByHand(control.patched("kube-apiserver+strategic.yaml", "image"))).isEmpty();
   }

@@ -304,7 +304,7 @@ class DriftsTest {
         .containsExactly(
             new Drift(
                 new Place.EtcdEnv("k8s-node1"),
-                "its list of members lacks https://10.200.70.12:2380, https://10.200.70.13:2380"),
+                "its member list lacks https://10.200.70.12:2380, https://10.200.70.13:2380"),
             new Drift(
                 new Place.EtcdEnv("k8s-node1"),
                 "it names https://10.200.70.19:2380, which is not a member"));

@@ -30,8 +30,8 @@ class MemberNamesTest {
         .isEqualTo(Map.of("k8s-node2", "etcd2", "k8s-node3", "etcd3"));
     assertThat(notes(spec, called("etcd1")))
         .satisfiesExactlyInAnyOrder(
-            note -> assertThat(note).contains("k8s-node2", "etcd2", "would call it etcd3"),
-            note -> assertThat(note).contains("k8s-node3", "etcd3", "would call it etcd1"));
+            note -> assertThat(note).contains("k8s-node2", "etcd2", "would name it etcd3"),
+            note -> assertThat(note).contains("k8s-node3", "etcd3", "would name it etcd1"));
   }
 
   @Test

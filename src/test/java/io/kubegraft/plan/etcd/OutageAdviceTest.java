@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /// Three hosts, each control plane and etcd member, of which some are off.
 class OutageAdviceTest {
-  private static final Health OFF = new Health.Unhealthy("no answer within 3 s: is it off?");
-  private static final Health ETCD_FAILED = new Health.Unhealthy("/readyz answers 500 etcd failed");
+  private static final Health OFF =
+      new Health.Unhealthy("no response within 3 s: is it powered off?");
+  private static final Health ETCD_FAILED = new Health.Unhealthy("/readyz returns 500 etcd failed");
 
   @Test
   void withTwoOfThreeOffTheQuorumIsLostAndEitherOfThemBringsItBack() {
@@ -28,20 +29,19 @@ class OutageAdviceTest {
 
     assertThat(advice.headline())
         .isEqualTo(
-            "etcd has lost its quorum, and the API can't be read without it: 1 of 3 voters is up"
-                + " (quorum: 2)");
+            "etcd has lost quorum, so the API can't be read: 1 of 3 voters is up (quorum: 2)");
     assertThat(advice.facts())
         .contains(
-            "k8s-node1: up, its API server is unhealthy (/readyz answers 500 etcd failed)",
-            "k8s-node2: no answer within 3 s: is it off?",
+            "k8s-node1: up, its API server is unhealthy (/readyz returns 500 etcd failed)",
+            "k8s-node2: no response within 3 s: is it powered off?",
             "etcd etcd1 on k8s-node1: up, it sees no leader",
             "etcd etcd2 on k8s-node2: down, no route to it");
     assertThat(advice.next().inWords(Operator.unknown()))
         .isEqualTo(
             """
-            switch on k8s-node2, k8s-node3: etcd needs 1 more member for its quorum
+            power on k8s-node2, k8s-node3: etcd needs 1 more member for quorum
             kubegraft status   # check again afterwards
-            kubegraft recover   # only if the lost members can't come back: goes on with what is left\
+            kubegraft recover   # only if the lost members can't come back: recovers from what survives\
             """);
   }
 
@@ -50,7 +50,7 @@ class OutageAdviceTest {
     SequencedMap<String, Outage.Seen> hosts = hosts(Set.of());
     hosts.put(
         "k8s-node1",
-        new Outage.Seen(Health.healthy(), Optional.of(new Health.Unknown("no answer yet"))));
+        new Outage.Seen(Health.healthy(), Optional.of(new Health.Unknown("no response yet"))));
     Outage outage =
         new Outage(
             hosts,
@@ -58,7 +58,7 @@ class OutageAdviceTest {
             Optional.empty());
 
     assertThat(OutageAdvice.of(Specs.example("4-add-etcd.ini"), outage).facts())
-        .contains("k8s-node1: up, its API server is not known to be ready: no answer yet");
+        .contains("k8s-node1: up, its API server is not known to be ready: no response yet");
   }
 
   @Test
@@ -66,10 +66,10 @@ class OutageAdviceTest {
     assertThat(advice(Set.of(1, 2), Set.of(1), true).next().inWords(Operator.unknown()))
         .isEqualTo(
             """
-            switch on k8s-node3: etcd needs 1 more member for its quorum
+            power on k8s-node3: etcd needs 1 more member for quorum
             ssh k8s-node2 'systemctl start etcd; journalctl -u etcd -n 50'
             kubegraft status   # check again afterwards
-            kubegraft recover   # only if the lost members can't come back: goes on with what is left\
+            kubegraft recover   # only if the lost members can't come back: recovers from what survives\
             """);
   }
 
@@ -80,7 +80,7 @@ class OutageAdviceTest {
     assertThat(advice.headline()).contains("can't be reached");
     assertThat(advice.facts()).contains("etcd: unknown (no host is reached)");
     assertThat(advice.next().inWords(Operator.unknown()))
-        .startsWith("switch on k8s-node1, k8s-node2, k8s-node3");
+        .startsWith("power on k8s-node1, k8s-node2, k8s-node3");
   }
 
   @Test
@@ -100,7 +100,7 @@ class OutageAdviceTest {
 
     assertThat(advice.headline()).endsWith("kubegraft can't log in to any control plane");
     assertThat(advice.next().inWords(Operator.unknown()))
-        .startsWith("switch on k8s-node1, k8s-node3,")
+        .startsWith("power on k8s-node1, k8s-node3,")
         .contains("\nkubegraft trust k8s-node2\n");
   }
 
@@ -160,7 +160,7 @@ class OutageAdviceTest {
           "k8s-node" + i,
           up.contains(i)
               ? new Outage.Seen(Health.healthy(), Optional.of(ETCD_FAILED))
-              : new Outage.Seen(OFF, Optional.of(new Health.Unknown("not reached"))));
+              : new Outage.Seen(OFF, Optional.of(new Health.Unknown("unreachable"))));
     }
     return hosts;
   }

@@ -57,9 +57,9 @@ class QuorumRuleTest {
 
   @Test
   void noWorkerJoinsWhereNobodyAnswersOrWhatIsWrongHasNoName() {
-    Health unknown = new Health.Unknown("no endpoint answers");
+    Health unknown = new Health.Unknown("no endpoint responds");
     assertThat(QuorumRule.mayRelyOn(new EtcdState(Set.of(), List.of(), unknown)).orElseThrow())
-        .contains("no endpoint answers");
+        .contains("no endpoint responds");
     EtcdState split = new EtcdState(Set.of("c1"), voters(3), new Health.Unhealthy("two leaders"));
     assertThat(QuorumRule.mayRelyOn(split).orElseThrow()).contains("two leaders");
   }
@@ -124,7 +124,7 @@ class QuorumRuleTest {
             Set.of("c2", "c1"),
             Stream.concat(voters(2).stream(), Stream.of(learner(3))).toList(),
             Health.healthy());
-    String words = "members answer with several cluster IDs: c1, c2";
+    String words = "members report several cluster IDs: c1, c2";
     assertThat(QuorumRule.mayPromote(split, "a3")).contains(words);
     assertThat(QuorumRule.mayTakeBack(split, "a3", "https://10.0.0.3:2380")).contains(words);
     assertThat(
@@ -189,7 +189,7 @@ class QuorumRuleTest {
     assertThat(QuorumRule.mayPromote(with(unstarted(3, true)), "a3"))
         .contains("member a3 has never started");
     assertThat(QuorumRule.mayPromote(state(voters(3)), "a3"))
-        .contains("etcd3 is not a learner: it already has a vote");
+        .contains("etcd3 is not a learner: it is already a voter");
     assertThat(QuorumRule.mayPromote(state(voters(3)), "a7")).contains("there is no member a7");
   }
 
@@ -204,7 +204,7 @@ class QuorumRuleTest {
   @Test
   void aVoterIsNeverTakenBack() {
     assertThat(QuorumRule.mayTakeBack(state(voters(3)), "a3", "https://10.0.0.3:2380"))
-        .contains("etcd3 has a vote: kubegraft does not remove it");
+        .contains("etcd3 is a voter: kubegraft does not remove it");
   }
 
   @Test

@@ -1248,9 +1248,9 @@ class FitnessTest {
           .isEqualTo(
               "ssh k8s-node6 'ss -Hltnp \"( sport = :"
                   + port
-                  + " )\"'   # shows the program; stop it only if nobody needs it"
+                  + " )\"'   # shows the process; stop it only if nothing needs it"
                   + (port == 10250
-                      ? ". If it is openssl, another run still copies files: try again when that has ended"
+                      ? ". If it is openssl, another run is still copying files: retry when that has finished"
                       : ""));
     }
 
@@ -1310,7 +1310,7 @@ class FitnessTest {
               });
 
       assertThat(row.verdict().fit()).isTrue();
-      assertThat(row.found()).isEqualTo("of this cluster: its join will be continued");
+      assertThat(row.found()).isEqualTo("of this cluster: its join will be resumed");
     }
 
     @Test
@@ -1343,7 +1343,7 @@ class FitnessTest {
           .isEqualTo(
               """
               ssh k8s-node6 'systemctl disable --now kubelet'
-              ssh k8s-node6 'for f in /etc/kubernetes /etc/cni/net.d; do [ ! -e $f ] || mv $f $f.$(date +%F-%H%M%S); done'   # if nobody needs the files: they are renamed, not deleted
+              ssh k8s-node6 'for f in /etc/kubernetes /etc/cni/net.d; do [ ! -e $f ] || mv $f $f.$(date +%F-%H%M%S); done'   # if no one needs the files: they are renamed, not deleted
               ssh k8s-node6 'kubeadm reset -f'   # unmounts the volumes of old pods\
               """);
     }
@@ -1404,7 +1404,7 @@ class FitnessTest {
           .isEqualTo(
               """
               ssh k8s-node6 'systemctl disable --now etcd'
-              ssh k8s-node6 'for f in /var/lib/etcd /etc/etcd.env /etc/ssl/etcd; do [ ! -e $f ] || mv $f $f.$(date +%F-%H%M%S); done'   # if nobody needs the files: they are renamed, not deleted\
+              ssh k8s-node6 'for f in /var/lib/etcd /etc/etcd.env /etc/ssl/etcd; do [ ! -e $f ] || mv $f $f.$(date +%F-%H%M%S); done'   # if no one needs the files: they are renamed, not deleted\
               """);
       assertThat(row("leftovers", memberOf(cluster(0, true, NODE4)), data).verdict().fit())
           .isTrue();

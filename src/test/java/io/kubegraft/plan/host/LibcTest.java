@@ -57,8 +57,8 @@ class LibcTest {
         .isEqualTo(
             fit
                 ? ""
-                : "kubegraft plan --donor HOST   # HOST: a node whose programs run on k8s-node6\n"
-                    + "kubegraft apply --limit 'all:!k8s-node6'   # or without this host");
+                : "kubegraft plan --donor HOST   # HOST: a node whose binaries run on"
+                    + " k8s-node6\nkubegraft apply --limit 'all:!k8s-node6'   # or without this host");
   }
 
   @Test

@@ -22,7 +22,7 @@ class CleaningCheckTest {
   @Test
   void podsOfAClusterThatNobodyKnowsAreNotRemoved() {
     assertThat(CleaningCheck.objection(found(Optional.empty()), true, OURS, false).orElseThrow())
-        .contains("no file tells which cluster");
+        .contains("no file shows which cluster");
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Three hosts, each control plane and etcd member.
 class RecoveryTest {
-  private static final Found OFF = new Found.Silent("no answer within 3.5 s: is it off?");
+  private static final Found OFF = new Found.Silent("no response within 3.5 s: is it powered off?");
 
   private final SequencedMap<String, Found> hosts = new TreeMap<>();
   private Optional<EtcdRemains.Aside> aside = Optional.empty();
@@ -43,7 +43,7 @@ class RecoveryTest {
         .containsExactly("copy-data/k8s-node2", "alone/k8s-node2", "follow/k8s-node2");
     assertThat(recovery.steps().get(1).after()).containsExactly("copy-data/k8s-node2");
     assertThat(recovery.notes().getFirst().text())
-        .startsWith("k8s-node1, k8s-node3 must be off for good.")
+        .startsWith("k8s-node1, k8s-node3 must stay off permanently.")
         .contains("Erase their disks");
     assertThat(recovery.then().inWords(Operator.unknown()))
         .startsWith("kubegraft remove k8s-node1 k8s-node3 --offline")
@@ -56,7 +56,7 @@ class RecoveryTest {
     hosts.put("k8s-node2", read(2, data(21)));
     hosts.put("k8s-node3", read(3, data(20)));
 
-    assertRefused(Code.RECOVERY, "the quorum can come back without any loss");
+    assertRefused(Code.RECOVERY, "quorum can be regained without data loss");
     assertThat(judged().refusals().getFirst().next().inWords(Operator.unknown()))
         .contains("ssh k8s-node2 'systemctl start etcd;", "ssh k8s-node3 'systemctl start etcd;");
   }
@@ -72,7 +72,7 @@ class RecoveryTest {
                 new EtcdRemains.Data(1, 9, Optional.of(21L), 9, true, true, false, false))));
     hosts.put("k8s-node3", OFF);
 
-    assertRefused(Code.RECOVERY, "etcd has its quorum");
+    assertRefused(Code.RECOVERY, "etcd has quorum");
   }
 
   @Test
@@ -81,7 +81,7 @@ class RecoveryTest {
     hosts.put("k8s-node2", read(2, data(21)));
     hosts.put("k8s-node3", OFF);
 
-    assertRefused(Code.RECOVERY, "k8s-node1 is up, but can't be looked at");
+    assertRefused(Code.RECOVERY, "k8s-node1 is up, but can't be inspected");
   }
 
   @Test
@@ -119,7 +119,7 @@ class RecoveryTest {
                 new EtcdRemains.Data(1, 9, Optional.empty(), 0, false, false, false, false))));
     hosts.put("k8s-node3", OFF);
 
-    assertRefused(Code.RECOVERY, "k8s-node2 can't tell its revision");
+    assertRefused(Code.RECOVERY, "k8s-node2 can't report its revision");
   }
 
   @Test
@@ -134,7 +134,7 @@ class RecoveryTest {
     assertThat(recovery.steps())
         .extracting(Step::id)
         .contains("stand-aside/k8s-node1", "stand-aside/k8s-node3");
-    assertThat(recovery.notes()).extracting(Note::text).noneMatch(it -> it.contains("be off"));
+    assertThat(recovery.notes()).extracting(Note::text).noneMatch(it -> it.contains("stay off"));
   }
 
   @Test
@@ -191,7 +191,7 @@ class RecoveryTest {
             Optional.of(new EtcdRemains.Data(1, 9, Optional.of(1L), 9, true, true, false, true))));
     hosts.put("k8s-node3", read(3, Optional.empty(), snapshot("b.db", 31)));
 
-    assertRefused(Code.RECOVERY, "etcd on k8s-node2 runs, but it is empty");
+    assertRefused(Code.RECOVERY, "etcd on k8s-node2 is running, but it is empty");
   }
 
   @Test
@@ -227,7 +227,7 @@ class RecoveryTest {
     hosts.put("k8s-node1", OFF);
     hosts.put("k8s-node2", OFF);
 
-    assertRefused(Code.CLUSTER_UNREACHABLE, "nothing can be found out");
+    assertRefused(Code.CLUSTER_UNREACHABLE, "the state is unknown");
   }
 
   @Test
@@ -241,7 +241,7 @@ class RecoveryTest {
                 new EtcdRemains.Data(9, 9, Optional.of(21L), 9, true, false, false, false))));
     hosts.put("k8s-node3", OFF);
 
-    assertRefused(Code.RECOVERY, "no room for a copy of /var/lib/etcd");
+    assertRefused(Code.RECOVERY, "no space for a copy of /var/lib/etcd");
   }
 
   @Test
@@ -296,7 +296,7 @@ class RecoveryTest {
     assertThat(recovery.refusals()).isEmpty();
     assertThat(recovery.home()).contains("k8s-node1");
     assertThat(recovery.notes().getFirst().text())
-        .startsWith("k8s-node2, k8s-node3 must be off for good.");
+        .startsWith("k8s-node2, k8s-node3 must stay off permanently.");
   }
 
   private void assertRefused(Code code, String words) {

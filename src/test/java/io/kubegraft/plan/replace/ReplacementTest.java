@@ -219,9 +219,7 @@ class ReplacementTest {
         replacement("k8s-node5", "k8s-node4").inService(cluster.state()).orElseThrow();
 
     assertThat(refusal.what())
-        .isEqualTo(
-            "k8s-node4 is in the cluster already, as a worker: it can't take the place of"
-                + " k8s-node5");
+        .isEqualTo("k8s-node4 is already in the cluster, as a worker: it can't replace k8s-node5");
     assertThat(refusal.next().inWords(Operator.unknown()))
         .startsWith("kubegraft remove k8s-node5   # only removes k8s-node5");
   }
@@ -344,7 +342,7 @@ class ReplacementTest {
     Plan plan = JoinedPlans.of(plan(removing), plan(adding), cluster.state());
 
     assertThat(plan.disruptions()).isEmpty();
-    assertThat(plan.steps().getLast().why()).contains("it lists these members already");
+    assertThat(plan.steps().getLast().why()).contains("it already lists these members");
   }
 
   @Test

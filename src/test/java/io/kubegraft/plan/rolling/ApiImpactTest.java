@@ -22,7 +22,7 @@ class ApiImpactTest {
   @ParameterizedTest
   @CsvSource({
     "1, k8s-node1, only API server",
-    "2, k8s-node1, leads only to k8s-node1",
+    "2, k8s-node1, points only to k8s-node1",
     "2, k8s-node2, ''",
     "1, k8s-node4, ''"
   })

@@ -32,9 +32,9 @@ class KubeadmFlagsTest {
           33 | false | ARGS="--register-node SOCKET"             | fine
           36 | true  | ' '                                       | fine
           37 | false | ' '                                       | fine
-          34 | false | ARGS="--register-node SOCKET"             | garble
-          35 | true  | ARGS="PAUSE --register-node"              | garble
-          35 | true  | ARGS="PAUSE"~HTTP_PROXY=proxy             | garble
+          34 | false | ARGS="--register-node SOCKET"             | corrupt
+          35 | true  | ARGS="PAUSE --register-node"              | corrupt
+          35 | true  | ARGS="PAUSE"~HTTP_PROXY=proxy             | corrupt
           35 | true  | '# ours~ARGS="--v=2"'                     | fail
           34 | false | ARGS=""                                   | fail
           36 | false | ' '                                       | fail

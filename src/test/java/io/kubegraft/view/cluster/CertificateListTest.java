@@ -46,7 +46,7 @@ class CertificateListTest {
     assertThat(list().isExpiring()).isTrue();
     assertThat(list().text(Look.plain()))
         .contains("cp     apiserver     2027-01-18   3 days   /pki/apiserver")
-        .contains("127.0.0.1:6443 shows a certificate that ends 2027-01-18")
+        .contains("127.0.0.1:6443 presents a certificate that expires 2027-01-18")
         .contains("Next: kubegraft certs renew --expiring 60d");
   }
 

@@ -24,7 +24,7 @@ class InventoryTextTest {
     assertThat(InventoryText.of(cluster.state(), Operator.Login.PLAIN))
         .isEqualTo(
             """
-            # Made from the live cluster. Check how each host is logged in to.
+            # Generated from the live cluster. Check the SSH settings of each host.
             [all]
             k8s-node1 ansible_host=10.200.70.11 ip=10.200.70.11
             k8s-node4 ansible_host=10.200.70.14 ip=10.200.70.14

@@ -79,7 +79,7 @@ class ProofTextTest {
   @Test
   void nodesAreInKubectlsColumnsAndNewcomersMarked() {
     Proof proof = proof(Story.oneWorker(), Next.none());
-    assertThat(ProofText.render(proof, new Look(90, false, true)))
+    assertThat(ProofText.render(proof, new Look(90, false, true), true))
         .startsWith(
             """
             NAME        STATUS                     ROLES                  AGE     VERSION
@@ -106,7 +106,7 @@ class ProofTextTest {
     Proof proof = proof(twenty(), Next.none());
 
     Golden.check("proof-twenty", text(proof));
-    Golden.check("proof-twenty-60", ProofText.render(proof, new Look(60, false, true)));
+    Golden.check("proof-twenty-60", ProofText.render(proof, new Look(60, false, true), true));
   }
 
   @Test
@@ -268,11 +268,11 @@ class ProofTextTest {
         new Event.StepFailed(
             Story.START,
             Samples.step("k8s-node1", new TurnAction.Check("v1.35.4", List.of(), "false"), ""),
-            new Problem(Code.UPGRADE_CHECK, "your check failed", Next.none()),
+            new Problem(Code.UPGRADE_CHECK, "your health check failed", Next.none()),
             Duration.ZERO));
 
     assertThat(text(bare(failed("k8s-node1"), log)))
-        .containsSubsequence("your check failed", "Failed in 0.0 s. Nothing was changed.");
+        .containsSubsequence("your health check failed", "Failed in 0.0 s. Nothing was changed.");
   }
 
   private static Event.RunResult failed(String host) {
@@ -348,12 +348,30 @@ class ProofTextTest {
   }
 
   @Test
+  void aSuccessfulRunEndsWithTheTablesOfNodesAndEtcdAndAShortSummary() throws IOException {
+    String summary =
+        ProofText.render(controlPlaneProof(Vitals.good(), List.of()), Look.plain(), false);
+
+    Golden.check("proof-summary", summary);
+    assertThat(summary.replaceAll("\\s+", " "))
+        .contains("NAME STATUS", "ETCD ENDPOINT", "API client with failover: 0 of 614 failed")
+        .doesNotContain("CLIENT REQUESTS", "--etcd-servers", "total");
+  }
+
+  @Test
+  void aFailedRunListsItsStepsWithoutVerbose() {
+    Proof failed = proof(Story.twoWorkersOneFails(), Next.none());
+
+    assertThat(ProofText.render(failed, Look.plain(), false)).isEqualTo(text(failed));
+  }
+
+  @Test
   void aRunThatTouchedEtcdProvesItsMembersTheApiServersAndWhatClientsFelt() throws IOException {
     Proof proof = controlPlaneProof(Vitals.good(), List.of());
 
     Golden.check("proof-vital", text(proof));
-    Golden.check("proof-vital-60", ProofText.render(proof, new Look(60, false, true)));
-    Golden.check("proof-vital-40", ProofText.render(proof, new Look(40, false, true)));
+    Golden.check("proof-vital-60", ProofText.render(proof, new Look(60, false, true), true));
+    Golden.check("proof-vital-40", ProofText.render(proof, new Look(40, false, true), true));
     Golden.check("proof-vital-json", ProofText.json(proof, Operator.unknown()));
     assertThat(text(proof))
         .contains("Snapshot:        /var/backups/kubegraft/etcd-20260301-100500.db (4.3 MB)")
@@ -365,12 +383,12 @@ class ProofTextTest {
     String text =
         text(
             controlPlaneProof(
-                Vitals.troubled(), List.of("the nodes: the API does not answer: reset")));
+                Vitals.troubled(), List.of("the nodes: the API does not respond: reset")));
 
     Golden.check("proof-vital-troubled", text);
     assertThat(text)
         .contains("stale: --etcd-servers lacks https://10.200.70.12:2379 (etcd2)")
-        .contains("could not be read: the nodes: the API does not answer: reset")
+        .contains("could not be read: the nodes: the API does not respond: reset")
         .contains("12 requests could not be sent");
   }
 
@@ -383,7 +401,7 @@ class ProofTextTest {
       log.accept(new Event.StepDone(Story.START, step, true, text, Duration.ZERO));
     }
 
-    assertThat(ProofText.render(bare(failed("w3"), log), Look.plain()))
+    assertThat(ProofText.render(bare(failed("w3"), log), Look.plain(), true))
         .containsPattern("Not installed: +w1, w2: apparmor \\(in no repository\\)\n");
   }
 
@@ -522,6 +540,6 @@ class ProofTextTest {
   }
 
   private static String text(Proof proof) {
-    return ProofText.render(proof, Look.plain());
+    return ProofText.render(proof, Look.plain(), true);
   }
 }

@@ -60,9 +60,9 @@ class StatusNextTest {
             "k8s-node5",
             new Derived.OnHost.Files(List.of("10.200.70.19:6443"), Map.of(), Map.of(), Map.of()));
 
-    assertThat(next(Health.healthy(), hosts, List.of())).contains("kubegraft apply   # puts right");
+    assertThat(next(Health.healthy(), hosts, List.of())).contains("kubegraft apply   # fixes");
     assertThat(next(Health.healthy(), hosts, List.of("k8s-node6")))
-        .contains("kubegraft apply --limit 'k8s-node5'   # puts right")
+        .contains("kubegraft apply --limit 'k8s-node5'   # fixes")
         .doesNotContain("kubegraft apply   #");
   }
 }

@@ -71,18 +71,18 @@ class StatusTextTest {
                 Optional.empty(),
                 GOOD.now(),
                 Map.of(),
-                Optional.of("a:6443 leads only to n1"),
+                Optional.of("a:6443 points only to n1"),
                 List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())),
                 StoreReport.NONE,
                 Map.of())
             .with(Map.of());
 
-    assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 leads");
-    assertThat(StatusJson.render(status)).containsPattern("\"endpointTrouble\" ?: ?\"a:6443 leads");
+    assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 points");
+    assertThat(StatusJson.render(status)).containsPattern("\"endpointTrouble\" ?: ?\"a:6443 points");
     assertThat(StatusText.render(status, Look.plain()).replaceAll("\\s+", " "))
         .contains("certs rotate ca --finish");
     assertThat(StatusJson.render(status))
-        .contains("the rotation of the CA waits for its last round");
+        .contains("the rotation of the CA is waiting for its last round");
   }
 
   @Test
@@ -152,7 +152,7 @@ class StatusTextTest {
                     Health.healthy(), "v1.26.6", Optional.of(certificate(Duration.ofDays(361)))),
                 "k8s-node2",
                 new Derived.Answer(
-                    new Health.Unhealthy("/readyz answers 500 [-]etcd failed"),
+                    new Health.Unhealthy("/readyz returns 500 [-]etcd failed"),
                     "v1.26.6",
                     Optional.of(certificate(Duration.ofDays(12))))),
             Map.of("91bc3c398fb3c141", certificate(Duration.ofDays(36_000))),
@@ -280,7 +280,7 @@ class StatusTextTest {
     assertThat(status.unfinished()).hasSize(2);
     assertThat(StatusText.render(status, new Look(160, false, true)))
         .contains(
-            "Unfinished: 2; kubegraft apply continues from there",
+            "Unfinished: 2; kubegraft apply resumes from there",
             "node k8s-node6 still has the taint kubegraft.io/grafting",
             "etcd member etcd2 on k8s-node2 is a learner");
   }
@@ -292,7 +292,7 @@ class StatusTextTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1700, 1600, nears its quota",
+    "1700, 1600, is near its quota",
     "900, 100, is mostly empty",
     "900, 800, ''",
     "50, 1, ''"

@@ -77,7 +77,7 @@ class PlanTextTest {
           new LeftOut(
               "worker" + i,
               Code.SSH_UNREACHABLE,
-              "worker" + i + " (10.0." + i / 200 + "." + i % 200 + ":22): no answer within 10 s",
+              "worker" + i + " (10.0." + i / 200 + "." + i % 200 + ":22): no response within 10 s",
               Next.on("worker" + i, "true")));
     }
     left.add(new LeftOut("worker301", Code.SUDO, "sudo wants a password", Next.none()));
@@ -87,9 +87,9 @@ class PlanTextTest {
 
     assertThat(text)
         .contains(
-            "300 hosts are left out for the same reason (worker1, worker2, worker3 and 297 more);"
-                + " worker1: worker1 (10.0.0.1:22): no answer within 10 s",
-            "worker301 is left out: sudo wants a password")
+            "300 hosts are skipped for the same reason (worker1, worker2, worker3 and 297 more);"
+                + " worker1: worker1 (10.0.0.1:22): no response within 10 s",
+            "worker301 is skipped: sudo wants a password")
         .doesNotContain("worker4 ", "worker300");
     assertThat(text(plan).lines()).hasSizeLessThan(15);
   }
@@ -106,7 +106,7 @@ class PlanTextTest {
 
     assertThat(text(noted))
         .startsWith("No changes. There is nothing to do; see the notes below.\n")
-        .doesNotContain("as the inventory says");
+        .doesNotContain("matches the inventory");
   }
 
   @Test
