@@ -1,4 +1,4 @@
-"""The samples of bench/figures as the tables of docs/tested.md and of both READMEs."""
+"""The samples of bench/figures as the tables of docs/reference/tested.md and of both READMEs."""
 import os
 import re
 import sys
@@ -111,7 +111,7 @@ class Table:
 
         if not all(map(self.values, ROWS | CROWDS | PLAYS)):
             sys.exit("nothing was written: each part needs one round at least")
-        rewrite("docs/tested.md", r"^Measured at commit .*\n\n(\|.*\n)+", lambda _: self.measured())
-        rewrite("docs/tested.md", r"^\| simulated \|.*\n(\|.*\n)+", lambda _: self.simulated())
+        rewrite("docs/reference/tested.md", r"^Measured at commit .*\n\n(\|.*\n)+", lambda _: self.measured())
+        rewrite("docs/reference/tested.md", r"^\| simulated \|.*\n(\|.*\n)+", lambda _: self.simulated())
         for page in ("README.md", "README.ru.md"):
             rewrite(page, r"^\| `plan` \|.*\n(\|.*\n)+", headlines)

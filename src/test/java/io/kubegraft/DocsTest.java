@@ -94,11 +94,11 @@ class DocsTest {
     }
 
     assertThat(listedAs("kind"))
-        .as("the row `kind` of docs/json.md")
+        .as("the row `kind` of docs/reference/json.md")
         .containsExactlyInAnyOrderElementsOf(kinds);
     List<String> phases = Stream.of(Phase.values()).map(Phase::id).toList();
     assertThat(listedAs("phase"))
-        .as("the row `phase` of docs/json.md")
+        .as("the row `phase` of docs/reference/json.md")
         .containsExactlyInAnyOrderElementsOf(phases);
     assertThat(
             new ObjectMapper()
@@ -114,7 +114,7 @@ class DocsTest {
     String start = "| `" + field + "` |";
     return between(
         '`',
-        Files.readAllLines(Path.of("docs/json.md")).stream()
+        Files.readAllLines(Path.of("docs/reference/json.md")).stream()
             .filter(line -> line.startsWith(start))
             .findFirst()
             .orElseThrow()
@@ -132,7 +132,7 @@ class DocsTest {
   @Test
   void theExampleOfABalancersHookIsReadAsItIsMeant() throws IOException {
     String example =
-        Stream.of(Files.readString(Path.of("docs/other-clusters.md")).split("```"))
+        Stream.of(Files.readString(Path.of("docs/guides/other-clusters.md")).split("```"))
             .filter(part -> part.contains("kubegraft_balancer_hook="))
             .findFirst()
             .orElseThrow();
@@ -144,7 +144,7 @@ class DocsTest {
 
   @Test
   void theArchitectureIsReadInOneSitting() throws IOException {
-    assertThat(Files.size(Path.of("docs/architecture.md"))).isLessThanOrEqualTo(12_000);
+    assertThat(Files.size(Path.of("docs/development/architecture.md"))).isLessThanOrEqualTo(12_000);
   }
 
   @Test
@@ -156,10 +156,11 @@ class DocsTest {
 
   @Test
   void everyPromiseAndRefusalHasAnOwner() throws IOException {
-    List<String> owned = found("(?m)^\\| (.*?)(?: …)? \\| `\\w+(?:Test|IT)", "docs/test-owners.md");
+    List<String> owned =
+        found("(?m)^\\| (.*?)(?: …)? \\| `\\w+(?:Test|IT)", "docs/development/test-owners.md");
 
     assertThat(found("(?m)^\\* \\*\\*(.*?)\\*\\*", "README.md")).isNotEmpty().isSubsetOf(owned);
-    assertThat(found("(?m)^\\| (?!found |---)(.*?) \\|", "docs/refusals.md"))
+    assertThat(found("(?m)^\\| (?!found |---)(.*?) \\|", "docs/reference/refusals.md"))
         .isNotEmpty()
         .allMatch(refusal -> owned.stream().anyMatch(refusal::startsWith));
   }
@@ -176,7 +177,7 @@ class DocsTest {
       }
     }
 
-    assertThat(found("`(\\w+(?:Test|IT)(?:#\\w+)?)`", "docs/test-owners.md"))
+    assertThat(found("`(\\w+(?:Test|IT)(?:#\\w+)?)`", "docs/development/test-owners.md"))
         .isNotEmpty()
         .allMatch(tests::contains);
   }

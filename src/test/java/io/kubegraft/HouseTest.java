@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/// The house as docs/architecture.md draws it: who may know whom, and who may do what.
+/// The house as docs/development/architecture.md draws it: who may know whom, and who may do what.
 class HouseTest {
   private static final String HOUSE = "io.kubegraft.";
   private static final JavaClasses PROGRAM =

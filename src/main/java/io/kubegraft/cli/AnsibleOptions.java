@@ -6,7 +6,8 @@ import io.kubegraft.session.InventoryCommand;
 import java.util.Optional;
 import picocli.CommandLine;
 
-/// Answers options of `ansible-playbook` that kubegraft does not have, as docs/logins.md does.
+/// Answers options of `ansible-playbook` that kubegraft does not have, as docs/reference/logins.md
+/// does.
 final class AnsibleOptions {
   private AnsibleOptions() {}
 

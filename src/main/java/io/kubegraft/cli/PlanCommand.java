@@ -58,7 +58,8 @@ final class PlanCommand implements Callable<Integer>, PlanningCommand {
       paramLabel = "text|json|markdown",
       defaultValue = "text",
       converter = FormatConverter.class,
-      description = "Output format: text, json (docs/json.md), or markdown for a pull request.")
+      description =
+          "Output format: text, json (docs/reference/json.md), or markdown for a pull request.")
   private Views.PlanFormat format = Views.PlanFormat.TEXT;
 
   @Option(

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// What kinds of things go wrong. The code of each is stable: documents, scripts and people refer
-/// to it. docs/problems.md is made from this list.
+/// to it. docs/reference/problems.md is made from this list.
 public enum Code {
   INPUT(
       Group.TYPED,

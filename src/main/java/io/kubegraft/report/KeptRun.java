@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 ///
 /// @param setting empty for a run that ended before its plan was settled
 /// @param until when it ended, or when the last was heard of it
-/// @param plan the document that docs/json.md describes; missing if there was none
+/// @param plan the document that docs/reference/json.md describes; missing if there was none
 /// @param steps all of the plan, in its order
 /// @param felt what clients felt, server by server; empty where nothing was watched
 /// @param result how it ended, as the journal has it; missing if it didn't say
-/// @param proof the document that docs/json.md describes; missing if there is none
+/// @param proof the document that docs/reference/json.md describes; missing if there is none
 public record KeptRun(
     Path folder,
     Ending ending,

@@ -51,7 +51,7 @@ public final class RunsText {
     };
   }
 
-  /// The same for programs; docs/json.md says what each field means.
+  /// The same for programs; docs/reference/json.md says what each field means.
   public static String json(List<KeptRun> runs) {
     ObjectNode node = Json.object().put("format", Json.FORMAT);
     ArrayNode all = node.putArray("runs");

@@ -29,7 +29,7 @@ record Task(List<Part> parts) {
     }
   }
 
-  /// @param plan the document that docs/json.md describes
+  /// @param plan the document that docs/reference/json.md describes
   static Task of(JsonNode plan) {
     JsonNode summary = plan.path("summary");
     List<String> newcomers = KeptRun.texts(plan.path("newcomers"));

@@ -234,7 +234,7 @@ public final class CheckText {
     return counted;
   }
 
-  /// The same for programs; docs/json.md says what each field means.
+  /// The same for programs; docs/reference/json.md says what each field means.
   public static String json(Map<String, HostCheck> hosts, Operator operator) {
     ObjectNode document = Json.object().put("format", Json.FORMAT);
     ArrayNode array = document.putArray("hosts");

@@ -6,7 +6,7 @@ import io.kubegraft.view.text.Look;
 import io.kubegraft.view.text.Page;
 import java.util.Arrays;
 
-/// What `kubegraft explain` says of codes, and docs/problems.md with it.
+/// What `kubegraft explain` says of codes, and docs/reference/problems.md with it.
 public final class CodeText {
   private CodeText() {}
 
@@ -39,7 +39,7 @@ public final class CodeText {
     return page.text();
   }
 
-  /// docs/problems.md.
+  /// docs/reference/problems.md.
   public static String document() {
     StringBuilder text = new StringBuilder("# Problems\n\n");
     text.append(

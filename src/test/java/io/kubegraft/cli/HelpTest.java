@@ -122,7 +122,7 @@ class HelpTest {
   @Test
   void theManualSaysOfExitCodesWhatTheHelpSays() throws IOException {
     Map<String, String> manual = new LinkedHashMap<>();
-    Files.readString(Path.of("docs/pipelines.md"))
+    Files.readString(Path.of("docs/guides/pipelines.md"))
         .lines()
         .dropWhile(line -> !line.equals("## Exit codes"))
         .skip(1)

@@ -48,7 +48,7 @@ class ManualTest {
 
   @Test
   void theReferenceSaysWhatTheCommandsSay() throws IOException {
-    Path document = Path.of("docs", "commands.md");
+    Path document = Path.of("docs/reference/commands.md");
     if (Boolean.getBoolean("view.golden.rewrite")) {
       Files.writeString(document, CommandReference.of(PROGRAM));
     }

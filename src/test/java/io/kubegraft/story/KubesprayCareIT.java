@@ -21,7 +21,7 @@ class KubesprayCareIT extends CareStory {
   void gpgTarAndEtcdutlRestoreABackupAsTheManualSays(Lab lab) {
     lab.programs("etcd-3.6", there.resolve("bin"));
     String manual =
-        found(LocalProgram.read(Path.of("docs/backups.md")), "(?s)(?<=```sh\\n).*?(?=```)");
+        found(LocalProgram.read(Path.of("docs/guides/backups.md")), "(?s)(?<=```sh\\n).*?(?=```)");
     String script =
         """
         cd "$0"; PATH=$PWD/bin:$PATH; mkdir -m 700 gnupg

@@ -335,7 +335,7 @@ class KubesprayChainIT {
   @Order(10)
   void theManualsPatchLetsCoreDnsRollOutOnTwoNodes(Lab lab) {
     String patch =
-        Stream.of(LocalProgram.read(Path.of("docs/upgrading.md")).split("`"))
+        Stream.of(LocalProgram.read(Path.of("docs/guides/upgrading.md")).split("`"))
             .filter(code -> code.contains("patch deployment coredns"))
             .findFirst()
             .orElseThrow();

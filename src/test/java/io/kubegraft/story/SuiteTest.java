@@ -54,7 +54,7 @@ class SuiteTest {
     }
   }
 
-  /// docs/commands.md is generated from the program.
+  /// docs/reference/commands.md is generated from the program.
   @Test
   void theChainsCallEveryCommand() {
     String chains =
@@ -64,7 +64,7 @@ class SuiteTest {
             .replaceAll("\\s", "");
 
     assertThat(
-            LocalProgram.read(Path.of("docs/commands.md"))
+            LocalProgram.read(Path.of("docs/reference/commands.md"))
                 .lines()
                 .filter(line -> line.startsWith("## kubegraft "))
                 .map(line -> line.substring("## kubegraft ".length())))
@@ -83,7 +83,7 @@ class SuiteTest {
 
   @Test
   void everyKillPointIsAStepKind() {
-    String documented = LocalProgram.read(Path.of("docs/json.md"));
+    String documented = LocalProgram.read(Path.of("docs/reference/json.md"));
 
     assertThat(Stream.of(KillPoints.values()).flatMap(points -> points.kinds().stream()))
         .allMatch(kind -> documented.contains("`" + kind + "`"));

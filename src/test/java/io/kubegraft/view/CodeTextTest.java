@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class CodeTextTest {
-  private static final Path DOCUMENT = Path.of("docs", "problems.md");
+  private static final Path DOCUMENT = Path.of("docs/reference/problems.md");
 
   @Test
   void theDocumentSaysWhatTheProgramSays() throws IOException {

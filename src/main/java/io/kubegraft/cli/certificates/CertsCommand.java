@@ -73,7 +73,7 @@ public final class CertsCommand implements Callable<Integer>, InventoryCommand {
       paramLabel = "text|json|prometheus",
       converter = FormatConverter.class,
       completionCandidates = FormatNames.class,
-      description = "Output format: text, json (docs/json.md), or prometheus metrics.")
+      description = "Output format: text, json (docs/reference/json.md), or prometheus metrics.")
   private Format format = Format.TEXT;
 
   @Override

@@ -14,7 +14,7 @@ public final class OutputOptions implements OutputFormat {
       defaultValue = "text",
       converter = FormatConverter.class,
       completionCandidates = FormatNames.class,
-      description = "Output format: text or json (docs/json.md).")
+      description = "Output format: text or json (docs/reference/json.md).")
   private Views.Format format = Views.Format.TEXT;
 
   @Override

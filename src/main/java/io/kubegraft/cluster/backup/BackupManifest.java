@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// `manifest.json` of a backup; docs/backups.md says what each field means.
+/// `manifest.json` of a backup; docs/guides/backups.md says what each field means.
 ///
 /// @param keys see `ControlPlaneKeys`
 public record BackupManifest(

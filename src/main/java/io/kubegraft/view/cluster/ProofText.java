@@ -403,7 +403,7 @@ public final class ProofText {
     return hosts.isEmpty() ? "" : Names.ranges(hosts);
   }
 
-  /// The same for programs; docs/json.md says what each field means.
+  /// The same for programs; docs/reference/json.md says what each field means.
   public static String json(Proof proof, Operator operator) {
     ObjectNode node = Json.object();
     node.put("format", Json.FORMAT);

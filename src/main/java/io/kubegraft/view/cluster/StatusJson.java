@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// {@link StatusText} for programs; docs/json.md says what each field means.
+/// {@link StatusText} for programs; docs/reference/json.md says what each field means.
 public final class StatusJson {
   private StatusJson() {}
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A plan for programs. docs/json.md says what each field means.
+/// A plan for programs. docs/reference/json.md says what each field means.
 public final class PlanJson {
   private PlanJson() {}
 

@@ -14,7 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 
-/// The forms that all our JSON shares; docs/json.md is the promise.
+/// The forms that all our JSON shares; docs/reference/json.md is the promise.
 public final class Json {
   /// Raised when a field is renamed, removed or changes its meaning; new fields don't raise it.
   public static final int FORMAT = 1;
