@@ -10,15 +10,15 @@ ROWS = {
     "help": ("`--help`", "help-before", "before"),
     "plan": ("`plan` of one worker", "plan-before", "before"),
     "status": ("`status` of three nodes", "status-before", "before"),
-    "worker": ("a blank host becomes a worker, with its trial", "worker-before", "before"),
+    "worker": ("add a worker, with its smoke test", "worker-before", "before"),
     "worker-stage": ("its `--stage`",),
-    "worker-staged": ("the worker, when staged", "worker-before", "before"),
-    "workers": ("three blank workers at once", "worker", "one"),
-    "remove": ("an idle worker removed", "remove-by-hand", "kubectl and `kubeadm reset`"),
-    "growth": ("two control planes, two etcd members and a worker", "growth-before", "before"),
+    "worker-staged": ("add the staged worker", "worker-before", "before"),
+    "workers": ("add three workers", "worker", "one"),
+    "remove": ("remove an idle worker", "remove-by-hand", "kubectl and `kubeadm reset`"),
+    "growth": ("add two control planes, two etcd members and a worker", "growth-before", "before"),
     "growth-stage": ("their `--stage`",),
     "growth-staged": ("the same, when staged", "growth-before", "before"),
-    "shrink": ("those control planes and members removed",),
+    "shrink": ("remove those control planes and members",),
     "upgrade-stage": ("`upgrade --stage` of six hosts, 1.35 to 1.36, without CoreDNS",),
     "upgrade-staged": ("that upgrade, when staged", "upgrade-before", "before"),
     "verify": ("`verify` of six nodes",),
@@ -33,17 +33,17 @@ ROWS = {
     "defrag": ("`defrag` of 2 GB", "defrag-by-hand", "`etcdctl defrag --cluster` right after it"),
 }
 CROWDS = {
-    "plan-1000": "`plan` of one worker, among 1,000 made-up nodes and 20,000 pods in the real API server",
+    "plan-1000": "`plan` of one worker, among 1,000 synthetic nodes and 20,000 pods in the real API server",
     "status-1000": "`status` there",
     "plan-5000": "`plan` among 5,000 nodes and 150,000 pods",
     "status-5000": "`status` there",
 }
 PLAYS = {
-    "forks-20": "`apply` on network cards of 1 Gbit/s, without its plan",
+    "forks-20": "`apply` on 1 Gbit/s links, without its plan",
     "forks-100": "the same with `--forks 100`",
     "many-upgraded": "one minor version, when staged",
     "many-trials": "`verify`, where a pod starts in 3 s and a script takes 0.5 s",
-    "many-certificates": "`certs`, where a host answers in 1 s",
+    "many-certificates": "`certs`, where a host responds in 1 s",
 }
 # The rows of README's table, in their order: at once, and when staged.
 HEADLINES = [("plan", None), ("worker", "worker-staged"), ("growth", "growth-staged")]
@@ -67,7 +67,8 @@ def rewrite(page, pattern, change):
 class Table:
     def __init__(self, samples, now, before):
         self.samples = samples
-        self.title = f"Measured at commit {now}, on {os.cpu_count()} cores. *Before* is {before}, never staged.\n\n"
+        self.title = f"Measured at commit {now}, on {os.cpu_count()} cores."
+        self.before = before
 
     def values(self, row, figure="row"):
         return [sample[figure] for sample in self.samples if sample["row"] == row]
@@ -94,13 +95,20 @@ class Table:
 
     def measured(self):
         head = ["what", "runs", "seconds", "ratio", "idle, s", "processor: kubegraft, s", "processor: hosts, s", "memory, MB", "requests failed"]
-        return self.title + markdown(head, (self.cells(row, *rest) for row, rest in ROWS.items() if self.values(row)))
+        rows = (self.cells(row, *rest) for row, rest in ROWS.items() if self.values(row))
+        return f"{self.title} *Before* is {self.before}, never staged.\n\n" + markdown(head, rows)
+
+    def published(self) -> str:
+        """The manual's table: without CPU times, and without ratios to an earlier commit."""
+        rows = (self.cells(row, *(rest[:1] if "before" in rest else rest)) for row, rest in ROWS.items())
+        head = ["Task", "Runs", "Seconds", "Ratio", "Memory, MB", "Failed requests"]
+        return f"{self.title}\n\n" + markdown(head, (cells[:4] + cells[7:] for cells in rows))
 
     def simulated(self):
         def result(row):
             return self.values(row, "said")[-1] if row in PLAYS else f"{number(self.middle(row))} s, {self.middle(row, 'megabytes'):.0f} MB"
 
-        return markdown(["simulated", "result"], ([words, result(row)] for row, words in (CROWDS | PLAYS).items() if self.values(row)))
+        return markdown(["Simulated", "Result"], ([words, result(row)] for row, words in (CROWDS | PLAYS).items() if self.values(row)))
 
     def write(self):
         def headlines(found):
@@ -111,7 +119,7 @@ class Table:
 
         if not all(map(self.values, ROWS | CROWDS | PLAYS)):
             sys.exit("nothing was written: each part needs one round at least")
-        rewrite("docs/reference/tested.md", r"^Measured at commit .*\n\n(\|.*\n)+", lambda _: self.measured())
-        rewrite("docs/reference/tested.md", r"^\| simulated \|.*\n(\|.*\n)+", lambda _: self.simulated())
+        rewrite("docs/reference/tested.md", r"^Measured at commit .*\n\n(\|.*\n)+", lambda _: self.published())
+        rewrite("docs/reference/tested.md", r"^\| Simulated \|.*\n(\|.*\n)+", lambda _: self.simulated())
         for page in ("README.md", "README.ru.md"):
             rewrite(page, r"^\| `plan` \|.*\n(\|.*\n)+", headlines)

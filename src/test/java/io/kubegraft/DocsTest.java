@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The manual: README and docs/, and the pages for developers.
 class DocsTest {
@@ -32,6 +34,7 @@ class DocsTest {
                       "README.md",
                       "README.ru.md",
                       "CONTRIBUTING.md",
+                      "SECURITY.md",
                       "lab/README.md",
                       "examples/README.md")
                   .map(Path::of))
@@ -73,12 +76,34 @@ class DocsTest {
   @Test
   void everyPageIsInTheIndex() throws IOException {
     String index = Files.readString(Path.of("README.md"));
-    try (Stream<Path> docs = Files.list(Path.of("docs"))) {
-      assertThat(
-              docs.map(page -> page.getFileName().toString())
-                  .filter(name -> name.endsWith(".md") && !name.equals("README.md")))
-          .allSatisfy(name -> assertThat(index).contains("(docs/" + name + ")"));
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith("docs") && page.getNameCount() == 3)
+        .hasSizeGreaterThan(20)
+        .allSatisfy(page -> assertThat(index).contains("(" + page + ")"));
+  }
+
+  @Test
+  void bothReadmesHaveTheSameLinks() throws IOException {
+    assertThat(found(LINK.pattern(), "README.ru.md").stream().skip(1))
+        .containsExactlyElementsOf(found(LINK.pattern(), "README.md").stream().skip(1).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Add a worker",
+        "Replace a dead host",
+        "certificate has expired",
+        "database space exceeded",
+        "Resume an interrupted run",
+        "Roll back"
+      })
+  void aCommonTaskIsOnAPageThatTheReadmeLinksTo(String task) throws IOException {
+    List<String> linked = new ArrayList<>();
+    for (String page : found("\\]\\((docs/guides/[^)#]+)", "README.md")) {
+      linked.add(Files.readString(Path.of(page)));
     }
+    assertThat(linked).anyMatch(page -> page.contains(task));
   }
 
   @Test
@@ -160,7 +185,7 @@ class DocsTest {
         found("(?m)^\\| (.*?)(?: …)? \\| `\\w+(?:Test|IT)", "docs/development/test-owners.md");
 
     assertThat(found("(?m)^\\* \\*\\*(.*?)\\*\\*", "README.md")).isNotEmpty().isSubsetOf(owned);
-    assertThat(found("(?m)^\\| (?!found |---)(.*?) \\|", "docs/reference/refusals.md"))
+    assertThat(found("(?m)^\\| (?!Condition |---)(.*?) \\|", "docs/reference/refusals.md"))
         .isNotEmpty()
         .allMatch(refusal -> owned.stream().anyMatch(refusal::startsWith));
   }

@@ -310,7 +310,7 @@ final class IniReader {
               + owner
               + ":vars], as "
               + name
-              + "=VALUE; those of one host go on that host's line.");
+              + "=VALUE; those of one host belong on that host's line.");
     }
   }
 

@@ -204,8 +204,8 @@ class CareRulesTest {
     Plan plan = restore();
     assertThat(notes(plan))
         .contains(
-            "vanish:\nservices: a/web\n",
-            "return:\nnamespaces: shop\nwidgets.example.org: shop/one\n",
+            "are deleted:\nservices: a/web\n",
+            "are recreated:\nnamespaces: shop\nwidgets.example.org: shop/one\n",
             "earlier content:\nsecrets: a/b\n",
             "pods are stopped: w-0, w-1",
             "their pod CIDR: old")

@@ -114,7 +114,8 @@ abstract class CareStory {
     LocalProgram.Ended refused = run(lab, "restore", file, "--confirm", "another");
     assertThat(refused.exit()).isEqualTo(4);
     assertThat(refused.oneLine())
-        .contains("return: namespaces: shop", "default/later", "pods are stopped: k8s-node6");
+        .contains(
+            "are recreated: namespaces: shop", "default/later", "pods are stopped: k8s-node6");
 
     String said = run(lab, "restore", file, "--confirm", name(lab)).mustBeOk();
 

@@ -250,7 +250,7 @@ public final class RestorePlan {
               .add(
                   host,
                   new BackupAction.Stage(mark, bump(), kept),
-                  "watchers that have seen newer data are forced to relist",
+                  "this forces watchers that have seen newer data to relist",
                   List.of(sent)));
     }
     return undo()

@@ -75,8 +75,8 @@ record TimeDifference(StoredKeys then, StoredKeys now) {
     List<Note> notes = new ArrayList<>();
     Predicate<String> vanishes = key -> !then.all().containsKey(key);
     Predicate<String> returns = key -> !now.all().containsKey(key);
-    notes.add(listed("vanish", now, vanishes));
-    notes.add(listed("return", then, returns));
+    notes.add(listed("are deleted", now, vanishes));
+    notes.add(listed("are recreated", then, returns));
     notes.add(
         listed(
             "revert to earlier content",
