@@ -93,7 +93,7 @@ class Round:
         """It needs grown clusters, so it is a round of the growth, too."""
         run(LAB, "release", "1.36", self.work)
         # 6f2b0b83 wants another CoreDNS than the lab's release has.
-        words = ["upgrade", "--to", "1.36", "--keep", "coredns", "--artifacts", self.work, "--yes", *SIX]
+        words = ["upgrade", "--to", "1.36", "--keep", "coredns", "--programs", self.work, "--yes", *SIX]  # the option name that both builds accept
 
         def first(row, *more):
             run(LAB, "images")

@@ -22,12 +22,12 @@ lab/lab in -- ./kubegraft apply --yes -i examples/4-add-etcd.ini >"$folder/apply
 lab/lab images
 upgrade() { lab/lab in -- ./kubegraft upgrade --to "$to" --artifacts "$releases" -i examples/4-add-etcd.ini "$@"; }
 
-# Of 1.30 an API and a flag of the kubelet go away. One plan has to name both, and cgroup version 1 where hosts have it.
+# Of 1.30 an API and a flag of the kubelet go away. One plan has to name both, and cgroup v1 where hosts have it.
 accepted=()
 if [ "$from" = 1.30 ] && [ "$to" != 1.31 ]; then
   api=flowcontrol.apiserver.k8s.io/v1beta3 flag=--iptables-drop-bit
   named=("$api" "$flag")
-  if [ "${to#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then named+=('cgroup version 1'); fi
+  if [ "${to#1.}" -ge 35 ] && mountpoint -q /sys/fs/cgroup/memory; then named+=('cgroup v1'); fi
   lab/lab sh k8s-node2 kubectl --server https://127.0.0.1:6443 get --raw "/apis/$api/flowschemas" >/dev/null 2>&1
   lab/lab sh k8s-node5 sh -c "sed -i 's/--v=2/& $flag=15/' /etc/kubernetes/kubelet.env && systemctl restart kubelet"
   # A kubelet that has just started is NotReady for a moment, and then the plan says only that of it.
@@ -44,7 +44,7 @@ fi
 
 # Kubelets delete unused images once this machine's disk is 85 % full, and the lab has no registry to get them again.
 settings='imageGCHighThresholdPercent: 100'
-# What the plan says where this machine has cgroup version 1: kubelets from 1.35 on don't start there unless told to.
+# What the plan says where this machine has cgroup v1: kubelets from 1.35 on don't start there unless told to.
 ! mountpoint -q /sys/fs/cgroup/memory || settings+=$'\nfailCgroupV1: false'
 for host in "${LAB_HOSTS[@]}"; do
   lab/lab sh "$host" sh -c "sed -i /^failCgroupV1/d $config && echo '$settings' >>$config && systemctl restart kubelet"

@@ -82,14 +82,14 @@ final class DownMemberTest {
     for (String release : List.of("3.5.1", "3.5.16", "3.5.19")) {
       assertThat(notes(release, "4-add-etcd.ini"))
           .as(release)
-          .anyMatch(it -> it.contains("3.5.26"));
+          .anyMatch(it -> it.contains("3.5.32"));
     }
     for (String release : List.of("3.4.23", "3.5.0", "3.5.20", "3.6.1")) {
       assertThat(notes(release, "4-add-etcd.ini"))
           .as(release)
-          .noneMatch(it -> it.contains("3.5.26"));
+          .noneMatch(it -> it.contains("3.5.32"));
     }
-    assertThat(notes("3.5.16", "2-add-worker.ini")).noneMatch(it -> it.contains("3.5.26"));
+    assertThat(notes("3.5.16", "2-add-worker.ini")).noneMatch(it -> it.contains("3.5.32"));
   }
 
   private static List<String> notes(String release, String inventory) {

@@ -26,7 +26,7 @@ class CutOffRunsIT {
 
     try (Oracle _ = new Oracle(lab)) {
       LocalProgram.Running stopped = kubegraft.start("apply", "--yes", "-i", inventory);
-      kubegraft.awaitEvent(stopped, "step-progress", "files", "programs");
+      kubegraft.awaitEvent(stopped, "step-progress", "files", "binaries");
       stopped.signal("INT");
       LocalProgram.Ended interrupted = stopped.await();
       assertThat(interrupted.exit()).as("%s", interrupted).isEqualTo(130);
@@ -129,7 +129,7 @@ class CutOffRunsIT {
     String inventory = LabInventories.write(folder, "k8s-node6").toString();
     Kubegraft kubegraft = new Kubegraft(lab, state);
     LocalProgram.Running first = kubegraft.start("apply", "--yes", "-i", inventory);
-    kubegraft.awaitEvent(first, "step-progress", "files", "programs");
+    kubegraft.awaitEvent(first, "step-progress", "files", "binaries");
     lab.off("k8s-node4");
     try {
       LocalProgram.Ended failed = first.await();

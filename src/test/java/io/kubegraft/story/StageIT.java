@@ -27,7 +27,7 @@ class StageIT {
   void aHostWhoseStagingWasKilledIsShownAndCleaned(Lab lab) {
     lab.anew();
     Kubegraft kubegraft = new Kubegraft(lab, state);
-    kubegraft.killedAt("files", "programs", "apply", "--stage", "--yes", "-i", WORKER);
+    kubegraft.killedAt("files", "binaries", "apply", "--stage", "--yes", "-i", WORKER);
 
     assertThat(kubegraft.run("status", "-i", WORKER).oneLine())
         .contains("k8s-node6: partly staged for " + lab.version());
@@ -115,7 +115,7 @@ class StageIT {
 
     String said = kubegraft.apply(0, "-i", WORKER).oneLine();
 
-    assertThat(said).contains("node-programs done: programs: 1 ", "done: 1 image,");
+    assertThat(said).contains("node-programs done: binaries: 1 ", "done: 1 image,");
     lab.assertInService("k8s-node6");
     assertThat(lab.must("k8s-node6", PROGRAMS)).isEqualTo(lab.must("k8s-node4", PROGRAMS));
     assertThat(lab.must("k8s-node6", "cat /proc/$(pgrep -x containerd)/environ /etc/hosts"))

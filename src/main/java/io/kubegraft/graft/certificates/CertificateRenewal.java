@@ -94,15 +94,21 @@ public final class CertificateRenewal implements Work {
     String result =
         Rollback.to(
             "the old certificates, except expired ones",
-            () ->
-                restarted
-                    ? Rollback.failureOf(() -> files.restart(true, progress))
-                    : Optional.empty());
+            () -> restarted ? restartOld(progress) : Optional.empty());
     return new StepException(
         Code.CERTIFICATE_RENEWAL,
         why.getMessage() + "\n" + result,
         Next.on(files.host().name(), "crictl ps -a; journalctl -u kubelet -n 30").thenApply(),
         why);
+  }
+
+  /// The old files are already in place, so a lost connection only leaves the restart unconfirmed.
+  private Optional<String> restartOld(Progress progress) {
+    try {
+      return Rollback.failureOf(() -> files.restart(true, progress));
+    } catch (RemoteException e) {
+      return Optional.of("the restart was not confirmed: " + e.getMessage());
+    }
   }
 
   @Override

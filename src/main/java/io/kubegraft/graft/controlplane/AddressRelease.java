@@ -10,6 +10,7 @@ import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.observe.front.HaproxyConfig;
 import io.kubegraft.observe.front.KeepalivedConfig;
 import io.kubegraft.plan.step.RemovalAction.LeaveAddress;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -17,6 +18,8 @@ import io.kubegraft.remote.PlainWords;
 import io.kubegraft.remote.Script;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -28,6 +31,7 @@ import java.util.stream.Collectors;
 /// kube-vip of a DaemonSet keeps the address as long as any API server answers it. The kubelet is
 /// stopped before it, or it would be started again and could win the next election.
 public final class AddressRelease implements Work {
+  private static final String RELEASED = "another control plane has the address";
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration MOVE_LIMIT = Duration.ofSeconds(30);
   private static final Duration HANDSHAKE = Duration.ofSeconds(3);
@@ -156,11 +160,11 @@ public final class AddressRelease implements Work {
           """,
           LIMIT);
     }
-    String done =
-        "another control plane has the address"
-            + (goesOn.isPresent() ? "; keepalived stays for its other addresses" : "");
+    List<String> kept = new ArrayList<>();
+    goesOn.ifPresent(_ -> kept.add("keepalived keeps running for its other addresses"));
     if (!servesTheApi()) {
-      return done + (haproxy().isPresent() ? "; haproxy stays because it has other backends" : "");
+      haproxy().ifPresent(_ -> kept.add("haproxy keeps running for its other backends"));
+      return Step.withNotes(RELEASED, kept);
     }
     progress.at("stopping haproxy");
     host.must(
@@ -172,7 +176,7 @@ public final class AddressRelease implements Work {
         [ ! -e $f ] || mv $f $f.removed
         """,
         LIMIT);
-    return done;
+    return Step.withNotes(RELEASED, kept);
   }
 
   private Optional<String> unanswered() {

@@ -20,6 +20,7 @@ import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.KubeadmPatches;
 import io.kubegraft.observe.host.SettingsProbe;
 import io.kubegraft.plan.controlplane.SecondManifests;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.plan.upgrade.KubeadmFlags;
@@ -146,7 +147,7 @@ public final class ControlPlaneUpgrade implements Work {
         isKubeProxysTurn()
             ? kubeProxy.roll(image(repository, "kube-proxy"), progress)
             : Optional.empty();
-    return action.version() + untried.map(why -> "; " + why).orElse("");
+    return Step.withNotes(action.version(), untried.stream().toList());
   }
 
   /// The new kubeadm would give a control plane that joins another etcd than the others have.

@@ -6,6 +6,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.front.FrontProbe;
 import io.kubegraft.observe.front.HaproxyConfig;
 import io.kubegraft.plan.step.ControlPlaneAction.HaproxyServers;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
@@ -69,11 +70,9 @@ public final class HaproxyUpdate implements Work {
     progress.at("waiting until each API server responds through haproxy");
     await(host, wanted, action.servers(), progress);
     List<String> left = wanted.leftAlone(action.known());
-    return "haproxy uses "
-        + String.join(", ", action.servers().keySet().stream().sorted().toList())
-        + (left.isEmpty()
-            ? ""
-            : "; still routed to a single API server: " + String.join(", ", left));
+    return Step.withNotes(
+        "haproxy uses " + String.join(", ", action.servers().keySet().stream().sorted().toList()),
+        left.stream().map(backend -> backend + " still routes to a single API server").toList());
   }
 
   static HaproxyConfig config(Host host) {

@@ -150,7 +150,7 @@ public final class EtcdCertificates implements Work {
               .formatted(signer.name(), newcomer.name(), output.tail()),
           Next.words("fix what it reports on " + signer.name()).thenApply());
     }
-    return output.stdout().lines().map(line -> line.substring("issued ".length())).toList();
+    return output.stdout().lines().map(line -> line.substring("made ".length())).toList();
   }
 
   private void bring() {

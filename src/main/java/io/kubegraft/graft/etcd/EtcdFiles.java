@@ -155,7 +155,7 @@ public final class EtcdFiles implements Work {
             + "LIST\n",
         newcomer,
         "# receive binaries\ntar -C / -xpf - && cat >/dev/null",
-        done -> progress.at("programs", Math.min(done, bytes), bytes));
+        done -> progress.at("binaries", Math.min(done, bytes), bytes));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.kubegraft.graft.etcd;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.plan.step.EtcdAction.Preflight;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Host;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class EtcdPreflight implements Work {
     List<String> untold =
         new LearnerPreflight(newcomer, env, data.folder(), inbound, BUSY)
             .demand(etcd.state(), progress);
-    return untold.isEmpty() ? "disk and network passed" : String.join("; ", untold);
+    return untold.isEmpty() ? "disk and network passed" : Step.withNotes("disk passed", untold);
   }
 
   /// Nothing was changed.

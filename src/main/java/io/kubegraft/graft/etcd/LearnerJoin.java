@@ -11,6 +11,7 @@ import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.step.EtcdAction.AddLearner;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Sizes;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Adds a member without a vote, starts it, and waits until it has caught up.
 ///
@@ -102,7 +102,7 @@ public final class LearnerJoin implements Work {
       progress.at("adding " + action.name());
       EtcdApi.Added added = add();
       String done = startAndFollow(added.id(), added.members(), env, data, progress);
-      return String.join("; ", Stream.concat(Stream.of(done), untold.stream()).toList());
+      return Step.withNotes(done, untold);
     }
     EtcdMember ours = found.get();
     if (!ours.learner() && !isUnstarted(ours)) {

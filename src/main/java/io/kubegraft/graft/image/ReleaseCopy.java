@@ -49,7 +49,7 @@ public final class ReleaseCopy implements Work {
         StagedPrograms.receiving("receive the binaries of the release", action.version())
             .then(SteadyWrites.during("tar -C \"$folder\" -xpf - && cat >/dev/null"))
             .text(),
-        passed -> progress.at("programs", Math.min(passed, total), total));
+        passed -> progress.at("binaries", Math.min(passed, total), total));
     return Sizes.inWords(total);
   }
 

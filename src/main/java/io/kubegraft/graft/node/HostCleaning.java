@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.node.CleaningCheck;
 import io.kubegraft.plan.step.RemovalAction.CleanHost;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.FileMode;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Removes from a host what made it a node: pods and their volumes, the kubelet's and Kubernetes'
 /// configuration, the pod network's rules, routes and interfaces. The cluster's keys go whatever
@@ -80,9 +82,14 @@ public final class HostCleaning implements Work {
                     .arguments(action.podSubnets()),
                 LIMIT)
             .strip();
-    return "removed; the container runtime, its images and the binaries are kept"
-        + withoutPlugin.map(why -> "; removed without the plugin, because " + why).orElse("")
-        + (left.isEmpty() ? "" : "; " + left.replace("\n", "; "));
+    return Step.withNotes(
+        "removed; the container runtime, its images and the binaries are kept",
+        Stream.concat(
+                withoutPlugin
+                    .map(why -> "pods were removed without the plugin, because " + why)
+                    .stream(),
+                left.lines())
+            .toList());
   }
 
   /// What is on the host, if it is of this cluster.

@@ -115,7 +115,7 @@ final class ProgramStream {
         "# send binaries\n" + tar(programs),
         to,
         "# receive binaries\n" + SteadyWrites.during("tar -C / -xpf - && cat >/dev/null"),
-        passed -> progress.at("programs", Math.min(before + passed, total), total));
+        passed -> progress.at("binaries", Math.min(before + passed, total), total));
   }
 
   /// A pipe's status is its last command's, so tar's goes around gzip: an archive that tar has

@@ -6,6 +6,7 @@ import io.kubegraft.graft.copy.TrustedCas;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.host.HostProbe;
 import io.kubegraft.plan.step.StageAction;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Host;
@@ -97,7 +98,7 @@ public record StagedHost(Host host) {
     WrittenSettings.takeBack(host);
     host.must(script("let containerd read its own files").then("reload"), LIMIT);
     forget();
-    return "removed; packages are kept" + (stays.isEmpty() ? "" : "; " + stays);
+    return Step.withNotes("removed; packages are kept", stays.lines().toList());
   }
 
   private static Script script(String title) {

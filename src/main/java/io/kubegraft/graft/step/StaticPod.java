@@ -127,7 +127,7 @@ public record StaticPod(Host host, String name) {
                   why.getMessage(),
                   result,
                   log),
-          server.next(),
+          server.next().as("shows why; when that is fixed:").thenApply(),
           why);
     }
   }

@@ -116,7 +116,10 @@ record RotationAdmission(ClusterSpec spec, Rounds.Found found, RotationRequest w
     if (wrong.isPresent()) {
       return refused(
           "--without takes workers, and " + wrong.get() + " is not one",
-          Next.words("remove it from --without: every control plane and etcd host must take part"));
+          isCore(wrong.get())
+              ? Next.words(
+                  "remove it from --without: every control plane and etcd host must take part")
+              : Next.kubegraft("status").as("lists the workers; correct the name"));
     }
     List<String> lost = others.stream().filter(name -> !wanted.without().contains(name)).toList();
     return lost.isEmpty() || !wanted.what().concernsWorkers()

@@ -58,7 +58,7 @@ public final class EtcdNotes {
                   + Many.names(names)
                   + " run a release from 3.5.1 to 3.5.19. After an upgrade from there to etcd 3.6, a"
                   + " member that was added as a learner may become a learner again. Before you upgrade"
-                  + " to 3.6, run 3.5.26 or newer on all members"));
+                  + " to 3.6, run 3.5.32 or newer on all members"));
     }
   }
 

@@ -26,6 +26,11 @@ public record Step(
     after = List.copyOf(after);
   }
 
+  /// A step's result, followed by anything that the summary must show.
+  public static String withNotes(String done, List<String> notes) {
+    return notes.isEmpty() ? done : done + "." + NOTE + String.join("; ", notes);
+  }
+
   public Step with(Action other) {
     return new Step(id, part, host, after, disrupts, why, other);
   }

@@ -15,7 +15,7 @@ etcd_stop
 if [ -n "$copy" ] && [ -d "$copy/member" ]; then
   if [ -n "$(find "$mark" -mmin -1440)" ] && grep -qx changed "$mark" ||
     diff -r "$d" "$copy" >/dev/null 2>&1; then
-    echo "copied before: $copy"
+    echo "copied before. Note: a copy of the data is in $copy"
     exit 0
   fi
 fi
@@ -30,4 +30,4 @@ sync
 echo "$copy" >"$mark.part"
 mv "$mark.part" "$mark"
 sync
-echo "copied to $copy"
+echo "copied. Note: a copy of the data is in $copy"

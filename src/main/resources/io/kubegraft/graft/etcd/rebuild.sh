@@ -17,4 +17,4 @@ fi
 etcd_stop
 etcd_disable
 move_aside rebuild
-echo "stopped${aside:+; its data is in $aside}"
+echo "stopped${aside:+. Note: its old data is in $aside}"

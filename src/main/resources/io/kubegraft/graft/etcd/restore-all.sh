@@ -59,7 +59,7 @@ swap() {
     sync "$d"
   fi
   reach SWAPPED
-  echo "swapped${aside:+; the old data is in $aside}"
+  echo "swapped${aside:+. Note: the old data is in $aside}"
 }
 
 # A member compares its data with each peer before it answers any. Those that start together wait for each other, with

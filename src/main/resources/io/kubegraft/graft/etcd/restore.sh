@@ -20,4 +20,4 @@ mv "$new/member" "$d/member"
 rm -rf "$new"
 chown -R "$owner" "$d/member"
 sync
-echo "${aside:+; the old data is in $aside}"
+echo "${aside:+. Note: the old data is in $aside}"

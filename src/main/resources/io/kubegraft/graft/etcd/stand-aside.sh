@@ -5,4 +5,4 @@
 etcd_stop
 etcd_disable
 move_aside recovery
-echo "${aside:+data moved to $aside; }etcd is stopped"
+echo "etcd is stopped${aside:+. Note: its old data is in $aside}"

@@ -70,7 +70,7 @@ class LostQuorumTest {
     assertThat(remains.data().orElseThrow().revision()).contains(21L);
 
     assertThat(RealEtcdHosts.carryOut(copy()))
-        .startsWith("copied to /var/lib/etcd.before-recovery-");
+        .startsWith("copied. Note: a copy of the data is in /var/lib/etcd.before-recovery-");
     String told = RealEtcdHosts.carryOut(alone(21));
 
     assertThat(told).isEqualTo("etcd1 is the only member, revision 21 (before: 21)");
@@ -126,7 +126,7 @@ class LostQuorumTest {
                     }
                   }))
           .isInstanceOf(Killed.class);
-      assertThat(RealEtcdHosts.carryOut(copy())).startsWith("copied before: ");
+      assertThat(RealEtcdHosts.carryOut(copy())).startsWith("copied before. ");
     }
 
     RealEtcdHosts.carryOut(alone(21));
@@ -196,7 +196,7 @@ class LostQuorumTest {
     String before = everything();
     loseTwo();
 
-    assertThat(RealEtcdHosts.carryOut(copy())).startsWith("copied to ");
+    assertThat(RealEtcdHosts.carryOut(copy())).startsWith("copied. ");
 
     RealEtcdHosts.carryOut(alone(22));
     assertThat(everything()).isEqualTo(before);

@@ -86,7 +86,7 @@ class HostCleaningTest {
 
     assertThat(work().act((_, _, _) -> {}))
         .contains(
-            "; /var/home/anna/.kube/config stays", "; Kubespray's backups /var/backups/etcd-*")
+            "Note: /var/home/anna/.kube/config stays", "; Kubespray's backups /var/backups/etcd-*")
         .doesNotContain("/ben/");
 
     assertThat(host.has("/var/home/anna/.kube/config")).isTrue();
