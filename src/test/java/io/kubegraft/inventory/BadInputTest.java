@@ -277,7 +277,8 @@ final class BadInputTest {
     String group = "[kube_control_plane]\n";
     assertRefused("a.ini", "```ini\n" + group + "n1\n```\n", 1, "Bad host name ```ini", "");
     assertRefused("b.ini", group + "\"n1 ip=192.0.2.1\"\n", 2, "This file was saved", "quotes");
-    assertRefused("c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "This file was saved", "with spaces");
+    assertRefused(
+        "c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "This file was saved", "with spaces");
     assertRefused(
         "d.ini", group + "n1 ansible_host=http://192.0.2.1/\n", 2, "is not an address", "alone");
     assertRefused("e.yml", "```yaml\nall:\n```\n", 1, "was pasted from a chat", "Delete it");
@@ -496,7 +497,8 @@ final class BadInputTest {
         5,
         "a loop: all > middle > all",
         "Remove all from");
-    assertRefused("h.yml", "all:\n  children:\n    all:\n", 3, "a loop: all > all", "Remove all from");
+    assertRefused(
+        "h.yml", "all:\n  children:\n    all:\n", 3, "a loop: all > all", "Remove all from");
   }
 
   @Test

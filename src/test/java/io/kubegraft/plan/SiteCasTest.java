@@ -37,8 +37,8 @@ class SiteCasTest {
             "/etc/certs.d/k8s-node4:5000/ca.crt");
 
     assertThat(plan(files, PACKAGE, true).notes())
-        .anyMatch(note ->
-            note.text().contains("named after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
+        .anyMatch(
+            note -> note.text().contains("named after k8s-node4: /etc/reg/k8s-node4-client.pem. "));
   }
 
   private static Plan plan(Set<String> trusted, Set<String> packages, boolean repository) {

@@ -181,7 +181,8 @@ class UpgradeStopsTest {
 
     assertThat(plan.refusals()).isEmpty();
     assertThat(notes(plan))
-        .anySatisfy(note -> assertThat(note).contains("w-2 currently could not follow", "cgroup v1"));
+        .anySatisfy(
+            note -> assertThat(note).contains("w-2 currently could not follow", "cgroup v1"));
   }
 
   @Test

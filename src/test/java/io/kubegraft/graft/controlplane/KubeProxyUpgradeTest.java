@@ -113,7 +113,8 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
             new KubeProxyUpgrade(api, Version.parse("v1.37.0").orElseThrow())
                 .settle((_, _, _) -> {}))
         .hasMessageContainingAll(
-            "kube-proxy v1.36.3 is not running on b", "Rolled back to own.example/kube-proxy:" + OLD);
+            "kube-proxy v1.36.3 is not running on b",
+            "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(fake.get(SET).toString()).doesNotContain(NEW);
   }
 
@@ -134,7 +135,8 @@ class KubeProxyUpgradeTest extends AgainstFakeApi {
 
     assertThatThrownBy(() -> roll(30))
         .hasMessageContainingAll(
-            "kube-proxy v1.36.3 is not running on b", "Rolled back to own.example/kube-proxy:" + OLD);
+            "kube-proxy v1.36.3 is not running on b",
+            "Rolled back to own.example/kube-proxy:" + OLD);
     assertThat(isNew()).isFalse();
   }
 

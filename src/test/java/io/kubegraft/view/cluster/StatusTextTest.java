@@ -78,7 +78,8 @@ class StatusTextTest {
             .with(Map.of());
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 points");
-    assertThat(StatusJson.render(status)).containsPattern("\"endpointTrouble\" ?: ?\"a:6443 points");
+    assertThat(StatusJson.render(status))
+        .containsPattern("\"endpointTrouble\" ?: ?\"a:6443 points");
     assertThat(StatusText.render(status, Look.plain()).replaceAll("\\s+", " "))
         .contains("certs rotate ca --finish");
     assertThat(StatusJson.render(status))
