@@ -178,8 +178,8 @@ class BackupFileTest {
         new int[] {0, 7, 60, 700, whole.length / 2, whole.length - 600, whole.length - 1}) {
       byte[] changed = whole.clone();
       changed[at] ^= 4;
-      assertUnusable(Files.write(file, changed), KEY, "damaged");
-      assertUnusable(Files.write(file, Arrays.copyOf(whole, at)), KEY, "damaged");
+      assertUnusable(Files.write(file, changed), KEY, "corrupt");
+      assertUnusable(Files.write(file, Arrays.copyOf(whole, at)), KEY, "corrupt");
     }
   }
 
@@ -187,13 +187,13 @@ class BackupFileTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "tar -cP --transform s,^hosts,../up, *|leads out of its folder",
-        "tar -cP --transform s,^hosts,/etc, *|leads out of its folder",
+        "tar -cP --transform s,^hosts,../up, *|outside its directory",
+        "tar -cP --transform s,^hosts,/etc, *|outside its directory",
         "ln -s hosts l; tar -c *|contains a link",
         "sed -i /format/s/1/2/ manifest.json; tar -c *|use a newer kubegraft",
         "echo {} >manifest.json; tar -c *|is not a kubegraft backup",
         "rm etcd.db; tar -c *|it lacks",
-        "echo x >>etcd.db; tar -c *|checksum is wrong"
+        "echo x >>etcd.db; tar -c *|wrong checksum"
       })
   void whatSomebodyHasPackedIsCheckedToo(String packing, String why) throws Exception {
     assertUnusable(repacked(packing), KEY, why);

@@ -93,7 +93,7 @@ class FetchCommandTest {
     assertThat(with.exit()).as(with.err()).isEqualTo(ExitCode.OK);
     assertThat(with.out())
         .contains(
-            "etcd v3.6.16 for amd64 was there",
+            "etcd v3.6.16 for amd64 was already present",
             "containerd v2.3.8 (static) for amd64 is not available");
   }
 
@@ -102,7 +102,7 @@ class FetchCommandTest {
     "--keep=calico, --keep does not know `calico`",
     "--with=etcd, patch releases of 3.5 and 3.6",
     "--with=containerd=1.7.30, patch releases of 2.2 and 2.3",
-    "--with=etcd=3.5.21, no safe way to 3.6 from an etcd older than 3.5.32",
+    "--with=etcd=3.5.21, no safe upgrade to 3.6 from an etcd older than 3.5.32",
     "--keep=etcd --with=etcd=3.6.10, etcd is named twice"
   })
   void aWrongChoiceOfCompanionsIsRefusedBeforeAnythingIsAsked(String options, String said) {

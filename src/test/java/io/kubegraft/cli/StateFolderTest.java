@@ -70,7 +70,7 @@ class StateFolderTest {
     OwnProgram apply = apply(mounting(options), Map.of("XDG_STATE_HOME", state.toString()));
 
     refused(apply, said);
-    assertThat(apply.said()).contains("XDG_STATE_HOME=/another/folder");
+    assertThat(apply.said()).contains("XDG_STATE_HOME=/another/directory");
   }
 
   @Test

@@ -124,7 +124,7 @@ final class InventoryTest {
                 + ":2: group all has host, expected vars, children or hosts. Skipped, as"
                 + " Ansible does.",
             file
-                + ":4: x is not a group: expected a dictionary, found a text. Skipped, as"
+                + ":4: x is not a group: expected a dictionary, found a string. Skipped, as"
                 + " Ansible does.");
   }
 

@@ -168,7 +168,7 @@ class CoordinatorSearchTest {
     for (String off : List.of("k8s-node2", "k8s-node3")) {
       assertThat(seen(outage, off).login())
           .isInstanceOfSatisfying(
-              Health.Unhealthy.class, health -> assertThat(health.why()).contains("no answer"));
+              Health.Unhealthy.class, health -> assertThat(health.why()).contains("no response"));
     }
   }
 
@@ -181,7 +181,7 @@ class CoordinatorSearchTest {
 
     assertThat(outage.etcd().hasQuorum()).isTrue();
     assertThat(seen(outage, "k8s-node1").api())
-        .hasValue(new Health.Unhealthy("it answers 500: Refused"));
+        .hasValue(new Health.Unhealthy("it returns 500: Refused"));
   }
 
   @Test

@@ -283,7 +283,7 @@ class LoginTest {
       Files.delete(key);
       assertThatThrownBy(() -> login(List.of(key), sshd.settings().withAgent(socket)))
           .satisfies(LoginTest::isAuthentication)
-          .satisfies(Told.all("the agent at " + socket + " does not answer"));
+          .satisfies(Told.all("the agent at " + socket + " does not respond"));
     }
   }
 

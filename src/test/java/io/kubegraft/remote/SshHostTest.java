@@ -296,7 +296,7 @@ class SshHostTest {
     assertThat(link).isRegularFile().hasBinaryContent(new byte[] {1});
     assertThatThrownBy(() -> host.write(folder.toString(), new byte[1], FileMode.root("0644")))
         .isInstanceOf(RemoteException.class)
-        .hasMessageContaining("is a folder");
+        .hasMessageContaining("is a directory");
   }
 
   @Test

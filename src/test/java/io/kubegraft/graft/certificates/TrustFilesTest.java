@@ -503,9 +503,9 @@ class TrustFilesTest {
           """
           other | -copy_extensions copy -days 90                              | not signed by the CA
           ca    | -days 90                                                    | lacks these names: w
-          ca    | -copy_extensions copy -days 2                               | end after the old one
+          ca    | -copy_extensions copy -days 2                               | expire after the old one
           ca    | -copy_extensions copy -days 90 -subj /CN=system:node:w      | its subject is
-          ca    | -copy_extensions copy -days 90 -force_pubkey $pki/other.pub | not for the key
+          ca    | -copy_extensions copy -days 90 -force_pubkey $pki/other.pub | does not match the key
           """)
   void anAnswerThatWouldNotWorkIsTold(String ca, String options, String why) {
     assertThat(

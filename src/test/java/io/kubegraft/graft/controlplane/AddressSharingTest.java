@@ -166,7 +166,7 @@ class AddressSharingTest {
 
     assertThatThrownBy(() -> shared("keepalived"))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("two hosts would have 10.0.0.100");
+        .hasMessageContaining("two hosts would hold 10.0.0.100");
     assertThat(newcomer.files.text("/run/systemctl")).doesNotContain("restart");
   }
 

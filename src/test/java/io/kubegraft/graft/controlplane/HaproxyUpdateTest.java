@@ -176,7 +176,7 @@ class HaproxyUpdateTest {
           .if defined(PATH)~server b OTHER~.endif | outside of any .if | server b OTHER
           server-template b 1 OTHER               | plain line         | server b1 OTHER
           server b "${B-OTHER}"                   | plain line         | server b OTHER
-          server b OTHER track seen/b             | check in the place | server b OTHER check
+          server b OTHER track seen/b             | check instead of | server b OTHER check
           use-server k8s-node1 if { src 10.0.0.9 } | delete it         | ''
           """)
   void aBackendThatIsNotUnderstoodIsNotTouchedUntilTheAdviceIsFollowed(

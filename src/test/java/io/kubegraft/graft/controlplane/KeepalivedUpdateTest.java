@@ -258,8 +258,8 @@ class KeepalivedUpdateTest {
       delimiter = '|',
       textBlock =
           """
-          $F=conf.d/api.conf;include $F    | write the lines out | include conf.d/api.conf
-          @^other include conf.d/api.conf  | write the lines out | include conf.d/api.conf
+          $F=conf.d/api.conf;include $F    | expand these lines | include conf.d/api.conf
+          @^other include conf.d/api.conf  | expand these lines | include conf.d/api.conf
           include conf.d/*                 | end in .conf        | include conf.d/*.conf
           include conf.d/api.conf;}        | delete it           | include conf.d/api.conf
           include conf.d/{api,web}.conf    | by its full path    | include conf.d/api.conf

@@ -51,10 +51,10 @@ class PresentFilesTest {
 
   @Test
   void whatLiesInALinksPlaceIsNamedAndNeverWrittenInto() throws IOException {
-    Files.createDirectory(folder.resolve("folder"));
+    Files.createDirectory(folder.resolve("directory"));
     Files.writeString(folder.resolve("file"), "x");
 
-    for (String name : List.of("folder", "file")) {
+    for (String name : List.of("directory", "file")) {
       PresentFiles present = present(name);
       assertThatThrownBy(() -> present.requireNoObstacle(link(name)))
           .isInstanceOf(StepException.class)

@@ -193,7 +193,7 @@ class EtcdCareTest {
     assertThat(damage.get()).isEmpty();
     sh(
         "sed -i s/open/shut/ /var/lib/etcd/member/wal/*.wal; systemctl start etcd.service; while systemctl is-active; do sleep 0.1; done");
-    assertThat(damage.get()).contains("damaged", "crc mismatch");
+    assertThat(damage.get()).contains("corrupt", "crc mismatch");
     sh("rm -r /var/lib/etcd/member");
     assertThat(damage.get()).contains("lost");
   }

@@ -140,13 +140,13 @@ class EtcdFilesTest {
     Object first = Files.getAttribute(program, "unix:ino");
     Files.delete(newcomer.path("/usr/local/bin/etcdctl.sh"));
     assertThat(RealEtcdHosts.carryOut(hosts.copy(2)))
-        .isEqualTo("configuration files: 1, programs: 0");
+        .isEqualTo("configuration files: 1, binaries: 0");
     assertThat(Files.getAttribute(program, "unix:ino")).isEqualTo(first);
 
     RealEtcdHosts.program(newcomer, "etcd", "\177ELF" + "y".repeat(100_000));
 
     assertThat(RealEtcdHosts.carryOut(hosts.copy(2)))
-        .isEqualTo("configuration files: 0, programs: 1");
+        .isEqualTo("configuration files: 0, binaries: 1");
   }
 
   @Test

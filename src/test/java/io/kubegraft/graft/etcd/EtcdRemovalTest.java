@@ -134,7 +134,7 @@ class EtcdRemovalTest {
 
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(cleaning(3)))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("second etcd");
+        .hasMessageContaining("events etcd");
     assertThat(hosts.host(3).path("/etc/ssl/etcd/ssl")).isNotEmptyDirectory();
   }
 

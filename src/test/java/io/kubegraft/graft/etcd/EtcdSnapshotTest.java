@@ -303,7 +303,7 @@ class EtcdSnapshotTest {
             e ->
                 assertThat(e.next().inWords(Operator.unknown()))
                     .contains("df -h " + FOLDER, "kubegraft apply"))
-        .hasMessageContainingAll("no room", "102 MB are", "Nothing in etcd was changed");
+        .hasMessageContainingAll("not enough space", "102 MB are", "Nothing in etcd was changed");
     assertThat(files()).hasSize(2);
   }
 

@@ -225,7 +225,7 @@ class LostQuorumTest {
 
     assertThatThrownBy(() -> RealEtcdHosts.carryOut(copy()))
         .isInstanceOf(StepException.class)
-        .hasMessageContaining("no space for a copy of /var/lib/etcd");
+        .hasMessageContaining("not enough space for a copy of /var/lib/etcd");
     assertThat(asides(1)).isEmpty();
     assertThat(state(1)).isEqualTo("ActiveState=active");
   }

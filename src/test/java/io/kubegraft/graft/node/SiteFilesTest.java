@@ -331,7 +331,7 @@ class SiteFilesTest {
 
     assertThat(notes(bring()))
         .doesNotContain("does not copy")
-        .contains("address of k8s-node4 in them: /etc/agent/node.conf");
+        .contains("address of k8s-node4: /etc/agent/node.conf");
     assertThat(newcomer.text("/etc/agent/node.conf")).isEqualTo("listen 10.200.70.14\n");
     assertThat(newcomer.text("/etc/agent/tls.pem")).isEqualTo(KEY);
   }

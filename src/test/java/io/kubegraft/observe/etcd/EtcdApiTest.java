@@ -106,7 +106,7 @@ class EtcdApiTest {
                   Health.Unhealthy.class,
                   health ->
                       assertThat(health.why())
-                          .contains("etcd2", etcd.url("etcd2"), "does not answer")
+                          .contains("etcd2", etcd.url("etcd2"), "does not respond")
                           .doesNotContain("etcd1", "etcd3"));
         });
   }
@@ -352,7 +352,7 @@ class EtcdApiTest {
       assertThat(api.position(once.url()).applied()).isPositive();
       assertThatThrownBy(() -> api.position(twice.url()))
           .isInstanceOf(EtcdCallException.class)
-          .hasMessageContaining("does not answer");
+          .hasMessageContaining("does not respond");
     }
   }
 
@@ -402,7 +402,7 @@ class EtcdApiTest {
 
       assertThatThrownBy(() -> api.addLearner(state, peerUrl))
           .isInstanceOfSatisfying(EtcdCallException.class, e -> assertThat(e.refused()).isFalse())
-          .hasMessageContaining("does not answer");
+          .hasMessageContaining("does not respond");
     }
   }
 
