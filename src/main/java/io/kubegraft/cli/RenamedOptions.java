@@ -1,5 +1,7 @@
 package io.kubegraft.cli;
 
+import io.kubegraft.session.InventoryCommand;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Stack;
 import picocli.CommandLine;
@@ -9,7 +11,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /// Accepts the earlier names of options. They are replaced before parsing, so help, completion,
-/// saved plans and suggested commands know only the current names.
+/// saved plans and suggested commands know only the current names. The same pass drops the options
+/// of `ansible-playbook` that change nothing here.
 final class RenamedOptions implements IParameterPreprocessor {
 
   private static final Map<String, String> CURRENT =
@@ -20,12 +23,14 @@ final class RenamedOptions implements IParameterPreprocessor {
           "--check", "--health-check",
           "--programs", "--artifacts",
           "--requests", "--csr-dir",
-          "--add-name", "--add-san");
+          "--add-name", "--add-san",
+          "--inventory-file", "--inventory",
+          "--vault-pass-file", "--vault-password-file");
 
   private RenamedOptions() {}
 
   static String current(String name) {
-    return CURRENT.getOrDefault(name, name);
+    return name.matches("-v+") ? "-v" : CURRENT.getOrDefault(name, name);
   }
 
   static void install(CommandLine command) {
@@ -46,6 +51,13 @@ final class RenamedOptions implements IParameterPreprocessor {
         words.set(i, name + word.substring(typed.length()));
         // The option's value is never an option name.
         i -= word.equals(typed) ? option.arity().min() : 0;
+      } else if (command.userObject() instanceof InventoryCommand
+          && Collections.disjoint(command.subcommands().keySet(), words)) {
+        int ignored = AnsibleOptions.ignoredWords(word, i == 0 ? "" : words.get(i - 1));
+        if (ignored > 0) {
+          words.subList(i - ignored + 1, i + 1).clear();
+          i -= ignored - 1;
+        }
       }
     }
     return false;

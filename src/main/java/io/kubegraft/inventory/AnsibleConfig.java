@@ -75,6 +75,10 @@ public final class AnsibleConfig {
       this.variable = variable;
     }
 
+    public String variable() {
+      return variable;
+    }
+
     private boolean isAt(String otherSection, String otherKey) {
       return (section.equals(otherSection) && key.equals(otherKey))
           || (section.equals("inventory")
