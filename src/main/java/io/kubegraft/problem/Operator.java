@@ -39,6 +39,7 @@ public record Operator(
   /// @param sudo whether that user becomes root by sudo
   /// @param jump the jump host, as `ssh -J` takes it
   /// @param way words of the inventory's ssh arguments without which the host is not reached
+  /// @param local whether the host is this machine, so that a command needs no ssh
   public record Login(
       Optional<String> address,
       Optional<String> key,
@@ -46,7 +47,8 @@ public record Operator(
       Optional<Integer> port,
       boolean sudo,
       Optional<String> jump,
-      List<String> way) {
+      List<String> way,
+      boolean local) {
     public static final Login PLAIN =
         new Login(
             Optional.empty(),
@@ -59,6 +61,30 @@ public record Operator(
 
     public Login {
       way = List.copyOf(way);
+    }
+
+    /// A login over SSH.
+    public Login(
+        Optional<String> address,
+        Optional<String> key,
+        Optional<String> user,
+        Optional<Integer> port,
+        boolean sudo,
+        Optional<String> jump,
+        List<String> way) {
+      this(address, key, user, port, sudo, jump, way, false);
+    }
+
+    public static Login local(boolean sudo) {
+      return new Login(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          sudo,
+          Optional.empty(),
+          List.of(),
+          true);
     }
 
     /// Everything of it that goes before the host.
@@ -185,6 +211,11 @@ public record Operator(
 
   private String ssh(String host, String command) {
     Login login = hosts.getOrDefault(host, Login.PLAIN);
+    if (login.local()) {
+      // A command may export variables, which must not stay in the operator's shell.
+      String plain = command.matches(SHELL) ? "sh -c " + Shell.quote(command) : command;
+      return login.sudo() ? "sudo " + plain : plain;
+    }
     return "ssh %s%s %s"
         .formatted(
             login.options(),

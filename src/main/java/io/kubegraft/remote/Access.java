@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param commonArgs words of `ansible_ssh_common_args` and `ansible_ssh_extra_args`
 /// @param become whether and how to become root
 /// @param connectTimeout for TCP, key exchange and authentication together
+/// @param local `ansible_connection=local`: the host is this machine, and only `become` applies
 public record Access(
     String name,
     String address,
@@ -32,7 +33,8 @@ public record Access(
     List<String> commonArgs,
     Optional<Jump> jump,
     Become become,
-    Duration connectTimeout) {
+    Duration connectTimeout,
+    boolean local) {
 
   public static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -64,7 +66,25 @@ public record Access(
         commonArgs,
         Optional.empty(),
         become,
-        connectTimeout);
+        connectTimeout,
+        false);
+  }
+
+  /// The machine that kubegraft runs on.
+  public static Access local(String name, Become become) {
+    return new Access(
+        name,
+        name,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        become,
+        DEFAULT_CONNECT_TIMEOUT,
+        true);
   }
 
   /// A host of the inventory that leads to others.

@@ -101,6 +101,11 @@ final class Connector implements AutoCloseable {
       }
       case Target.Via.Command(String line) ->
           inTurn(target, deadline -> piped(attempt, line, deadline));
+      case Target.Via.Local _ ->
+          throw target.problem(
+              RemoteException.Kind.UNREACHABLE,
+              "it is this machine (ansible_connection=local), so SSH is not used for it",
+              Next.words("omit this host"));
     };
   }
 
@@ -143,7 +148,7 @@ final class Connector implements AutoCloseable {
         switch (target.via()) {
           case Target.Via.Direct _ -> target.address();
           case Target.Via.Jump(Target through) -> through.address();
-          case Target.Via.Command _ -> "commands";
+          case Target.Via.Command _, Target.Via.Local _ -> "commands";
         };
     return ramps.computeIfAbsent(key, _ -> new Semaphore(AT_ONCE));
   }
@@ -204,7 +209,12 @@ final class Connector implements AutoCloseable {
       Attempt attempt, Target through, ClientSession session, Deadline deadline) {
     Target target = attempt.target;
     PortForward forward =
-        PortForward.open(through, () -> session, target.host(), target.port(), true);
+        PortForward.open(
+            through,
+            new ForwardingDialer(through, () -> session),
+            target.host(),
+            target.port(),
+            true);
     try {
       ClientSession inner =
           open(

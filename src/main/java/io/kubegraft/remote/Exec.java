@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.sshd.client.channel.ChannelExec;
 import org.apache.sshd.client.session.ClientSession;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ final class Exec {
   private static final int STDERR_TAIL = 64 << 10;
   private static final int PIECE = 1 << 20;
   private static final int BUFFER = 64 << 10;
-  private static final long GRACE_MILLIS = 3000;
+  private static final Duration GRACE = Duration.ofSeconds(3);
 
   private sealed interface Event {
     record Ready() implements Event {}
@@ -102,7 +102,22 @@ final class Exec {
   }
 
   Result run(ClientSession session) throws NoRoom {
-    ChannelExec channel = open(session);
+    return run(open(session));
+  }
+
+  Result runLocally() {
+    try {
+      return run(LocalCommand.start(commandLine(), listener()));
+    } catch (IOException e) {
+      throw target.problem(
+          RemoteException.Kind.COMMAND,
+          "a local command can't be started: " + PlainWords.of(e),
+          Next.here("setsid /bin/sh -c id").as("must print an id: a local host must run Linux"),
+          e);
+    }
+  }
+
+  private Result run(RunningCommand channel) {
     boolean finished = false;
     try {
       Result result = follow(channel);
@@ -125,23 +140,22 @@ final class Exec {
     }
   }
 
-  private ChannelExec open(ClientSession session) throws NoRoom {
+  private String commandLine() {
+    return Launch.command(as, input.isPresent());
+  }
+
+  private RunningCommand.Listener listener() {
+    return new RunningCommand.Listener(
+        sink.isEmpty()
+            ? Optional.of(new Sinks.AfterMarker(Launch.READY, whole, () -> {}))
+            : Optional.empty(),
+        as instanceof Launch.As.Sudo sudo ? new PromptWatch(sudo.prompt()) : errorFilter,
+        () -> events.add(new Event.Closed()));
+  }
+
+  private RunningCommand open(ClientSession session) throws NoRoom {
     try {
-      ChannelExec channel = ExecChannel.of(session, Launch.command(as, input.isPresent()));
-      channel.setErr(
-          as instanceof Launch.As.Sudo sudo ? new PromptWatch(sudo.prompt()) : errorFilter);
-      if (sink.isEmpty()) {
-        channel.setOut(new Sinks.AfterMarker(Launch.READY, whole, () -> {}));
-      }
-      channel.addCloseFutureListener(_ -> events.add(new Event.Closed()));
-      try {
-        channel.open().verify(deadline.millis());
-      } catch (IOException e) {
-        // sshd may still open it, and has room for only a few.
-        channel.close(false);
-        throw e;
-      }
-      return channel;
+      return SshCommand.start(session, commandLine(), listener(), deadline);
     } catch (IOException | RuntimeException e) {
       if (Thread.currentThread().isInterrupted() || e instanceof InterruptedIOException) {
         throw Connector.interrupted(target, e);
@@ -156,7 +170,7 @@ final class Exec {
     }
   }
 
-  private Result follow(ChannelExec channel) throws InterruptedException {
+  private Result follow(RunningCommand channel) throws InterruptedException {
     sink.ifPresent(to -> drainer = Optional.of(drain(channel, to)));
     boolean asked = false;
     boolean ready = false;
@@ -170,7 +184,7 @@ final class Exec {
       switch (event) {
         case null ->
             throw late(
-                channel.getExitStatus() != null
+                channel.exitStatus().isPresent()
                     ? " (it has exited, but a background process keeps its output open)"
                     : "",
                 null);
@@ -198,7 +212,7 @@ final class Exec {
                 Next.none());
         case Event.Broken(var what, var cause) -> {
           // When the script has ended, nobody reads its input any more, and that is no harm.
-          if (!closed && channel.isOpen() && channel.getExitStatus() == null) {
+          if (!closed && channel.isRunning()) {
             throw target.problem(
                 RemoteException.Kind.COMMAND,
                 "`" + title + "` was stopped: " + what + ": " + cause.getMessage(),
@@ -220,20 +234,15 @@ final class Exec {
     return result(channel, ready);
   }
 
-  private Result result(ChannelExec channel, boolean ready) {
-    Integer status = channel.getExitStatus();
-    String signal = channel.getExitSignal();
-    if (status == null && signal == null) {
-      throw lost(null);
-    }
+  private Result result(RunningCommand channel, boolean ready) {
+    int exit = channel.exitStatus().orElseThrow(() -> lost(null));
     if (!ready) {
       String said = errorFilter.before();
       if (Become.isWrongPassword(said)) {
         password(passwords::wrong);
       }
-      throw Become.refused(target, as, status == null ? -1 : status, said);
+      throw Become.refused(target, as, exit, said);
     }
-    int exit = status != null ? status : 128 + Signals.number(signal);
     return new Result(exit, whole, errors.text());
   }
 
@@ -254,14 +263,14 @@ final class Exec {
     asking = Optional.empty();
   }
 
-  private void answer(ChannelExec channel) {
+  private void answer(RunningCommand channel) {
     if (as instanceof Launch.As.Sudo(var password, _) && password.isPresent()) {
       Secret secret = password.get();
       helper("password", () -> write(channel, secret.bytes(), new byte[] {'\n'}));
     }
   }
 
-  private void send(ChannelExec channel) {
+  private void send(RunningCommand channel) {
     feeder =
         Optional.of(
             helper(
@@ -274,7 +283,7 @@ final class Exec {
                 }));
   }
 
-  private void feed(ChannelExec channel, InputStream from) throws IOException {
+  private void feed(RunningCommand channel, InputStream from) throws IOException {
     byte[] piece = new byte[PIECE];
     while (true) {
       int n;
@@ -284,7 +293,7 @@ final class Exec {
         events.add(new Event.Broken("its input can't be read", e));
         return;
       }
-      OutputStream to = channel.getInvertedIn();
+      OutputStream to = channel.stdin();
       to.write((n + "\n").getBytes(US_ASCII));
       if (n > 0) {
         to.write(piece, 0, n);
@@ -299,21 +308,21 @@ final class Exec {
     }
   }
 
-  private static void write(ChannelExec channel, byte[]... parts) throws IOException {
-    OutputStream to = channel.getInvertedIn();
+  private static void write(RunningCommand channel, byte[]... parts) throws IOException {
+    OutputStream to = channel.stdin();
     for (byte[] part : parts) {
       to.write(part);
     }
     to.flush();
   }
 
-  private Thread drain(ChannelExec channel, OutputStream to) {
+  private Thread drain(RunningCommand channel, OutputStream to) {
     return helper(
         "output",
         () -> {
           var filter = new Sinks.AfterMarker(Launch.READY, to, () -> {});
           byte[] buffer = new byte[BUFFER];
-          InputStream from = channel.getInvertedOut();
+          InputStream from = channel.stdout();
           for (int n = from.read(buffer); n >= 0; n = from.read(buffer)) {
             try {
               filter.write(buffer, 0, n);
@@ -343,10 +352,10 @@ final class Exec {
   }
 
   /// Takes the channel away; at the other end that ends the script (see {@link Launch}).
-  private void end(ChannelExec channel) {
+  private void end(RunningCommand channel) {
     boolean interrupted = Thread.interrupted();
     try {
-      channel.close(false).await(GRACE_MILLIS);
+      channel.stop(GRACE);
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "the channel is still closing", e);
     } finally {

@@ -26,6 +26,7 @@ final class Launch {
   static final String NOT_ROOT = "\u0001kubegraft-not-root\u0001\n";
 
   private static final String READY_FORMAT = "\\001kubegraft-ready\\001\\n";
+  static final String SAY_READY = "printf \"%s\"; printf \"%<s\" >&2; ".formatted(READY_FORMAT);
   private static final String NOT_ROOT_FORMAT = "\\001kubegraft-not-root\\001\\n";
 
   /// Only who has logged in and where programs are stays. `export -p` puts `export` before each
@@ -41,7 +42,7 @@ final class Launch {
       "LC_ALL=C; PATH=$PATH:/usr/local/bin:/usr/local/sbin:/usr/bin:/bin:/usr/sbin:/sbin; "
           + "export LC_ALL PATH; umask 022; "
           + OWN_VARIABLES
-          + "printf \"%s\"; printf \"%<s\" >&2; ".formatted(READY_FORMAT)
+          + SAY_READY
           + "IFS= read -r kg_s || exit 1; kg_s=$(printf %b \"$kg_s\"); "
           + "kg_end() { kill -0 $$ && { kill -TERM 0; sleep 1; kill -KILL 0; }; }; "
           + "exec 3<&0 </dev/null; ";

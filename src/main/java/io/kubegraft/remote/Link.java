@@ -2,9 +2,11 @@ package io.kubegraft.remote;
 
 import io.kubegraft.problem.Next;
 import io.kubegraft.time.Deadline;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,7 @@ final class Link {
   private final Connector connector;
   private final ReentrantLock lock = new ReentrantLock();
   private Optional<Opening> opening = Optional.empty();
+  private final Map<Integer, Link> additional = new ConcurrentHashMap<>();
   private boolean closed;
   private int uses;
 
@@ -37,6 +40,19 @@ final class Link {
 
   Passwords passwords() {
     return connector.passwords();
+  }
+
+  /// Another connection to the same server, which is dropped and closed with this one.
+  Link additional(int number) {
+    lock.lock();
+    try {
+      if (closed) {
+        throw closed();
+      }
+      return additional.computeIfAbsent(number, _ -> new Link(target, connector));
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Something that needs the session to stay: a running command, a tunnel.
@@ -96,6 +112,7 @@ final class Link {
   /// The same whoever uses it, for a host that reboots. An attempt that is under way goes on.
   void drop() {
     passwords().forgive(target.login());
+    additional.values().forEach(Link::drop);
     lock.lock();
     try {
       opening
@@ -186,6 +203,7 @@ final class Link {
     lock.lock();
     try {
       closed = true;
+      additional.values().forEach(Link::hangUp);
       opening.ifPresent(o -> o.session().cancel(false));
     } finally {
       lock.unlock();

@@ -12,27 +12,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
-import org.apache.sshd.client.channel.ChannelDirectTcpip;
-import org.apache.sshd.client.session.ClientSession;
-import org.apache.sshd.common.SshConstants;
-import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 
-/// A port on 127.0.0.1 behind which `address:port` is found, as seen from an SSH server.
+/// A port on 127.0.0.1 behind which `address:port` is found, as seen from a host.
 ///
 /// The library has such a thing, but it ends both directions as soon as one has ended, and keeps
 /// the reason to itself when the server can't connect. Two virtual threads per connection.
 final class PortForward implements Host.Tunnel {
   private static final System.Logger LOG = System.getLogger(PortForward.class.getName());
-  private static final Duration OPEN = Duration.ofSeconds(30);
   private static final Duration LETTING_GO = Duration.ofSeconds(5);
   private static final Duration AFTER_FAILURE = Duration.ofMillis(50);
   private static final int CHUNK = 1 << 16;
   private static final int BACKLOG = 64;
 
   private volatile Target target;
-  private volatile Supplier<ClientSession> session;
+  private volatile Dialer dialer;
   private final SshdSocketAddress behind;
   private final boolean once;
   private final ServerSocket server;
@@ -42,13 +36,9 @@ final class PortForward implements Host.Tunnel {
       new AtomicReference<>(Optional.empty());
 
   private PortForward(
-      Target target,
-      Supplier<ClientSession> session,
-      SshdSocketAddress behind,
-      boolean once,
-      ServerSocket server) {
+      Target target, Dialer dialer, SshdSocketAddress behind, boolean once, ServerSocket server) {
     this.target = target;
-    this.session = session;
+    this.dialer = dialer;
     this.behind = behind;
     this.once = once;
     this.server = server;
@@ -58,14 +48,12 @@ final class PortForward implements Host.Tunnel {
             .unstarted(this::serve);
   }
 
-  /// @param session asked for each connection, so that a new one serves when the old one is lost
   /// @param once let in a single connection
-  static PortForward open(
-      Target target, Supplier<ClientSession> session, String address, int port, boolean once) {
+  static PortForward open(Target target, Dialer dialer, String address, int port, boolean once) {
     try {
       return open(
           target,
-          session,
+          dialer,
           new SshdSocketAddress(address, port),
           once,
           new ServerSocket(0, BACKLOG, InetAddress.ofLiteral("127.0.0.1")));
@@ -80,12 +68,8 @@ final class PortForward implements Host.Tunnel {
 
   /// @param server listens already
   static PortForward open(
-      Target target,
-      Supplier<ClientSession> session,
-      SshdSocketAddress behind,
-      boolean once,
-      ServerSocket server) {
-    var forward = new PortForward(target, session, behind, once, server);
+      Target target, Dialer dialer, SshdSocketAddress behind, boolean once, ServerSocket server) {
+    var forward = new PortForward(target, dialer, behind, once, server);
     forward.serving.start();
     return forward;
   }
@@ -113,9 +97,9 @@ final class PortForward implements Host.Tunnel {
     sockets.forEach(PortForward::shut);
   }
 
-  void moveTo(Target other, Supplier<ClientSession> ofOther) {
+  void moveTo(Target other, Dialer ofOther) {
     target = other;
-    session = ofOther;
+    dialer = ofOther;
     sockets.forEach(PortForward::shut);
   }
 
@@ -157,25 +141,21 @@ final class PortForward implements Host.Tunnel {
   private void connect(Socket socket) {
     try (socket) {
       socket.setTcpNoDelay(true);
-      ChannelDirectTcpip channel =
-          session.get().createDirectTcpipChannel(new SshdSocketAddress("127.0.0.1", 0), behind);
+      Dialer.Connection connection;
       try {
-        channel.open().verify(OPEN.toMillis());
-      } catch (IOException e) {
-        problem.set(Optional.of(refused(e)));
-        channel.close(false);
+        connection = dialer.connect(behind);
+      } catch (RemoteException e) {
+        problem.set(Optional.of(e));
         // Not a clean end: nobody should take this for an empty answer.
         socket.setSoLinger(true, 0);
         return;
       }
       problem.set(Optional.empty());
       try {
-        carry(socket, channel);
+        carry(socket, connection);
       } finally {
-        channel.close(false);
+        connection.close().run();
       }
-    } catch (RemoteException e) {
-      problem.set(Optional.of(e));
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "tunnel connection ended", e);
     } catch (RuntimeException e) {
@@ -185,19 +165,19 @@ final class PortForward implements Host.Tunnel {
     }
   }
 
-  private static void carry(Socket socket, ChannelDirectTcpip channel) throws IOException {
+  private static void carry(Socket socket, Dialer.Connection connection) throws IOException {
     Thread outward =
         Thread.ofVirtual()
             .start(() -> {
-              try (OutputStream to = channel.getInvertedIn()) {
+              try (OutputStream to = connection.output()) {
                 copy(socket.getInputStream(), to);
               } catch (IOException e) {
                 // The other direction can't be of use any more.
-                channel.close(false);
+                connection.close().run();
               }
             });
-    copy(channel.getInvertedOut(), socket.getOutputStream());
-    if (!channel.isOpen()) {
+    copy(connection.input(), socket.getOutputStream());
+    if (!connection.open().getAsBoolean()) {
       return;
     }
     socket.shutdownOutput();
@@ -214,25 +194,6 @@ final class PortForward implements Host.Tunnel {
       to.write(chunk, 0, n);
       to.flush();
     }
-  }
-
-  /// Only the server's own word that it tried says that there is no way on; whatever else goes
-  /// wrong, the connection to the server or its rules are at fault.
-  private RemoteException refused(IOException e) {
-    return target.problem(
-        triedInVain(e) || (e.getCause() != null && triedInVain(e.getCause()))
-            ? RemoteException.Kind.NO_WAY_ON
-            : RemoteException.Kind.LOST,
-        "can't connect from there to " + behind + ": " + PlainWords.of(e),
-        target
-            .byHand("ss -ltn")
-            .as("must list the port; if it does, check AllowTcpForwarding in sshd_config"),
-        e);
-  }
-
-  private static boolean triedInVain(Throwable e) {
-    return e instanceof SshChannelOpenException answer
-        && answer.getReasonCode() == SshConstants.SSH_OPEN_CONNECT_FAILED;
   }
 
   private static void shut(AutoCloseable it) {

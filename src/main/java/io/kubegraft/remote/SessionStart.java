@@ -38,7 +38,7 @@ final class SessionStart {
             .plus(target.sessionStart().multipliedBy(1 + PATIENCE));
     return switch (target.via()) {
       case Target.Via.Jump(Target through) -> own.plus(longest(through));
-      case Target.Via.Direct _, Target.Via.Command _ -> own;
+      case Target.Via.Direct _, Target.Via.Command _, Target.Via.Local _ -> own;
     };
   }
 

@@ -41,6 +41,9 @@ final class SshConfig {
   }
 
   Target resolve(Access access) {
+    if (access.local()) {
+      return Target.local(access.name());
+    }
     List<String> words = new ArrayList<>(access.firstArgs());
     access.port().ifPresent(port -> words.addAll(List.of("-p", port.toString())));
     access.user().ifPresent(user -> words.addAll(List.of("-l", user)));

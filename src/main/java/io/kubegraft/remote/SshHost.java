@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/// A {@link Host} over SSH.
+/// A {@link Host} over SSH. A host with `ansible_connection=local` runs the same command lines as
+/// local processes.
 final class SshHost implements Host {
   /// sshd allows 10 sessions on a connection (MaxSessions) unless told otherwise.
-  private static final int CHANNELS = 8;
+  static final int CHANNELS = 8;
 
   private static final Duration FILE_DEADLINE = Duration.ofSeconds(60);
   private static final int SLOWEST_BYTES_PER_SECOND = 1 << 20;
-  private static final Duration TUNNEL_DEADLINE = Duration.ofSeconds(30);
   private static final long RETRY_MILLIS = 50;
 
   /// One refusal proves nothing: another channel may have been closing just then.
@@ -28,12 +28,18 @@ final class SshHost implements Host {
   private final String name;
   private final Access.Become become;
   private final Lazy<Link> link;
+  private final Lazy<Dialer> dialer;
   private final Semaphore channels = new Semaphore(CHANNELS, true);
 
   SshHost(String name, Access.Become become, Lazy<Link> link) {
     this.name = name;
     this.become = become;
     this.link = link;
+    this.dialer =
+        new Lazy<>(() ->
+            link.get().target().isLocal()
+                ? new LocalDialer(link.get().target())
+                : new SshDialer(link.get()));
   }
 
   @Override
@@ -86,15 +92,10 @@ final class SshHost implements Host {
     Link open = link.get();
     Link.Use use = open.use();
     try {
-      open.session(Deadline.in(TUNNEL_DEADLINE));
-      return new Held(
-          PortForward.open(
-              open.target(),
-              () -> open.session(Deadline.in(TUNNEL_DEADLINE)),
-              address,
-              port,
-              false),
-          use);
+      if (!open.target().isLocal()) {
+        open.session(Deadline.in(Dialer.TIMEOUT));
+      }
+      return new Held(PortForward.open(open.target(), dialer.get(), address, port, false), use);
     } catch (RuntimeException e) {
       use.close();
       throw e;
@@ -113,10 +114,11 @@ final class SshHost implements Host {
 
     @Override
     public void moveTo(Host other) {
-      Link next = ((SshHost) other).link.get();
+      SshHost host = (SshHost) other;
+      Link next = host.link.get();
       try (Link.Use _ = use) {
         use = next.use();
-        tunnel.moveTo(next.target(), () -> next.session(Deadline.in(TUNNEL_DEADLINE)));
+        tunnel.moveTo(next.target(), host.dialer.get());
       }
     }
 
@@ -194,8 +196,8 @@ final class SshHost implements Host {
               Next.none());
         }
         try {
-          return new Exec(target, open.passwords(), as, script, input, sink, deadline)
-              .run(open.session(deadline));
+          var exec = new Exec(target, open.passwords(), as, script, input, sink, deadline);
+          return target.isLocal() ? exec.runLocally() : exec.run(open.session(deadline));
         } catch (Exec.NoRoom full) {
           // MaxSessions is lower there than usual: wait for one of the others to end.
           boolean alone = channels.availablePermits() == CHANNELS - 1;

@@ -40,10 +40,45 @@ record Target(
 
     /// A program whose standard input and output lead there.
     record Command(String line) implements Via {}
+
+    /// The host is this machine, and SSH is not used.
+    record Local() implements Via {}
   }
 
   Target {
     methods = List.copyOf(methods);
+  }
+
+  /// This machine, as the user who runs kubegraft. No SSH setting applies to it.
+  static Target local(String label) {
+    String host = "localhost";
+    return new Target(
+        label,
+        host,
+        KnownName.DEFAULT_PORT,
+        System.getProperty("user.name"),
+        new Keys(List.of(), List.of(), List.of(), false, Optional.empty()),
+        Optional.empty(),
+        List.of(),
+        false,
+        new Via.Local(),
+        new HostCheck(
+            host,
+            KnownName.of(host, KnownName.DEFAULT_PORT),
+            HostKeyChecking.STRICT,
+            List.of(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            List.of()),
+        Duration.ZERO,
+        Duration.ZERO,
+        0,
+        Duration.ZERO);
+  }
+
+  boolean isLocal() {
+    return via instanceof Via.Local;
   }
 
   String address() {
@@ -62,7 +97,7 @@ record Target(
 
   /// The same login by hand, as ssh takes it, with a command to run there or none.
   Next byHand(String command) {
-    return byHand(command, "ssh");
+    return isLocal() ? Next.here(command) : byHand(command, "ssh");
   }
 
   /// @param program one that takes ssh's options

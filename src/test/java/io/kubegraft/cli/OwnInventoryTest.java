@@ -111,11 +111,11 @@ class OwnInventoryTest extends AgainstFakeApi {
   @Test
   void theLoginOfAHostThatGetsARoleMustBeUsable() throws IOException {
     Inventory inventory =
-        inventory("[masters]\n" + line("cp1", "cp1"), "[workers]\nw1 ansible_connection=local\n");
+        inventory("[masters]\n" + line("cp1", "cp1"), "[workers]\nw1 ansible_connection=winrm\n");
 
     assertThatThrownBy(() -> Session.open(inventory, ssh()))
         .isInstanceOf(InventoryException.class)
-        .hasMessageContaining("ansible_connection of w1 is local");
+        .hasMessageContaining("ansible_connection of w1 is winrm");
   }
 
   @Test

@@ -112,7 +112,7 @@ class RefusedInputTest {
   static Stream<Arguments> inventories() {
     return Stream.of(
         Arguments.of("group_vars/k8s_cluster.yml", "a: 1\na: 2\n", "k8s_cluster.yml:2"),
-        Arguments.of("hosts.ini", "[masters]\nm ansible_connection=local\n", "of m is local"),
+        Arguments.of("hosts.ini", "[masters]\nm ansible_connection=winrm\n", "of m is winrm"),
         // What is put where, and what must be said.
         Arguments.of("hosts.ini", "[kube_node\nk8s-node4\n", "hosts.ini:1: Is a ] missing?"),
         Arguments.of("hosts.ini", HOSTS + "[a:children]\nb\n[b:children]\na\n", "hosts.ini:18"),
@@ -129,7 +129,7 @@ class RefusedInputTest {
             "k8s_cluster.yml:3"),
         Arguments.of("group_vars/k8s_cluster.yml", "ansible_port: many\n", "k8s_cluster.yml:1"),
         Arguments.of(
-            "group_vars/etcd.yml", "ansible_connection: local\n", "etcd.yml:1: ansible_connection"),
+            "group_vars/etcd.yml", "ansible_connection: winrm\n", "etcd.yml:1: ansible_connection"),
         Arguments.of(
             "group_vars/etcd.yml",
             "ansible_become_method: su\n",

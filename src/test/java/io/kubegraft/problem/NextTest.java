@@ -47,6 +47,16 @@ class NextTest {
   }
 
   @Test
+  void aCommandForALocalHostNeedsNoSsh() {
+    Operator local =
+        new Operator(
+            Map.of("n1", Operator.Login.local(true)), Optional.empty(), "", Optional.empty());
+
+    assertThat(Next.on("n1", "df -h").inWords(local)).isEqualTo("sudo df -h");
+    assertThat(Next.on("n1", "cd /; df -h").inWords(local)).isEqualTo("sudo sh -c 'cd /; df -h'");
+  }
+
+  @Test
   void whereTheInventorySaysSudoTheCommandIsRunByIt() {
     assertThat(Next.on("k8s-node6", "df -h /var").inWords(OPERATOR))
         .isEqualTo("ssh -p 2222 operator@k8s-node6 'sudo df -h /var'");

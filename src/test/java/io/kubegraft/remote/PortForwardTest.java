@@ -66,7 +66,7 @@ class PortForwardTest {
         PortForward forward =
             PortForward.open(
                 TARGET,
-                () -> {
+                _ -> {
                   asked.countDown();
                   throw TARGET.problem(RemoteException.Kind.LOST, "no session", Next.none());
                 },

@@ -251,7 +251,8 @@ class SshConfigTest {
                 List.of("-p", "2", "-o", "HostKeyAlias=common"),
                 Optional.empty(),
                 Access.Become.no(),
-                Access.DEFAULT_CONNECT_TIMEOUT));
+                Access.DEFAULT_CONNECT_TIMEOUT,
+                false));
 
     assertThat(target.port()).isEqualTo(1);
     assertThat(target.user()).isEqualTo("first");
@@ -419,7 +420,7 @@ class SshConfigTest {
                           + through.address()),
                   hops(through).stream())
               .toList();
-      case Target.Via.Direct _, Target.Via.Command _ -> List.of();
+      case Target.Via.Direct _, Target.Via.Local _, Target.Via.Command _ -> List.of();
     };
   }
 }

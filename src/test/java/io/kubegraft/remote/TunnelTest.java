@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tunnels to what only the host can see.
 @Tag("integration")
@@ -207,12 +210,71 @@ class TunnelTest {
     }
   }
 
-  @Test
-  void a_server_that_forbids_forwarding_is_named_as_the_likely_cause() throws IOException {
-    try (Sshd sshd = Sshd.start(folder, "AllowTcpForwarding no");
+  /// More connections than sshd allows sessions stay open, and a script still runs.
+  @ParameterizedTest
+  @ValueSource(strings = {"AllowTcpForwarding no", "DisableForwarding yes", "PermitOpen none"})
+  void tunnelsWorkWithoutTcpForwarding(String setting) throws IOException {
+    try (Sshd sshd =
+            Sshd.start(
+                folder,
+                setting,
+                "MaxSessions 4",
+                "ForceCommand echo Welcome; eval \"$SSH_ORIGINAL_COMMAND\"");
         var fleet = SshFleet.of(List.of(sshd.access("node1")), sshd.settings());
         var echo = new Echo();
-        var tunnel = fleet.host("node1").tunnel("127.0.0.1", echo.port());
+        var tunnel = fleet.host("node1").tunnel("127.0.0.1", echo.port())) {
+      List<Socket> sockets = new ArrayList<>();
+      for (int i = 0; i < 12; i++) {
+        sockets.add(connect(tunnel.localPort()));
+      }
+      byte[] data = new byte[30_000];
+      for (Socket socket : sockets) {
+        new Random(socket.getLocalPort()).nextBytes(data);
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(data);
+        assertThat(socket.getInputStream().readNBytes(data.length)).isEqualTo(data);
+      }
+      assertThat(
+              ((SshHost) fleet.host("node1"))
+                  .runAsLogin("echo ok", Duration.ofSeconds(20))
+                  .stdout())
+          .isEqualTo("ok\n");
+
+      for (Socket socket : sockets) {
+        socket.close();
+      }
+      Awaitility.await("every tunnel command has ended")
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> sshd.log().split("Close session", -1).length - 1 == sockets.size() + 1);
+    }
+  }
+
+  @Test
+  void withoutTcpForwardingTheWholeResponseArrivesBeforeTheConnectionEnds() throws Exception {
+    byte[] data = new byte[5 << 20];
+    new Random(5).nextBytes(data);
+    try (Sshd sshd = Sshd.start(folder, "AllowTcpForwarding no");
+        var fleet = SshFleet.of(List.of(sshd.access("node1")), sshd.settings());
+        var server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+        var tunnel = fleet.host("node1").tunnel("127.0.0.1", server.getLocalPort());
+        var threads = Executors.newVirtualThreadPerTaskExecutor();
+        var socket = connect(tunnel.localPort())) {
+      socket.setSoTimeout(30_000);
+      var received = threads.submit(() -> socket.getInputStream().readAllBytes());
+      server.setSoTimeout(30_000);
+      try (Socket accepted = server.accept()) {
+        accepted.getOutputStream().write(data);
+      }
+
+      assertThat(received.get()).isEqualTo(data);
+    }
+  }
+
+  @Test
+  void withoutTcpForwardingAClosedPortIsReportedAsRefused() throws IOException {
+    try (Sshd sshd = Sshd.start(folder, "AllowTcpForwarding no");
+        var fleet = SshFleet.of(List.of(sshd.access("node1")), sshd.settings());
+        var tunnel = fleet.host("node1").tunnel("127.0.0.1", FreePort.next());
         var socket = connect(tunnel.localPort())) {
       socket.setSoTimeout(10_000);
 
@@ -220,9 +282,9 @@ class TunnelTest {
       assertThat(tunnel.problem())
           .hasValueSatisfying(e ->
               assertThat(e)
-                  .satisfies(Told.all("AllowTcpForwarding"))
+                  .satisfies(Told.all("Connection refused"))
                   .extracting(RemoteException::kind)
-                  .isEqualTo(RemoteException.Kind.LOST));
+                  .isEqualTo(RemoteException.Kind.NO_WAY_ON));
     }
   }
 

@@ -103,7 +103,8 @@ class WayTest {
                     List.of(),
                     Optional.empty())),
             Access.Become.no(),
-            SOON);
+            SOON,
+            false);
     knowAs("localhost");
 
     try (var fleet = SshFleet.of(List.of(behind), bastion.settings())) {

@@ -1,5 +1,6 @@
 package io.kubegraft.cli.login;
 
+
 import io.kubegraft.inventory.AnsibleConfig;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryException;
@@ -45,6 +46,10 @@ final class Logins {
 
   /// @throws InventoryException when what is said of the host can't be read, or can't be honoured
   Access to(String host) {
+    if (LocalHost.is(inventory, host)) {
+      LocalHost.require(inventory, host, LocalHost.Machine.current());
+      return Access.local(host, become(host));
+    }
     requireSsh(host);
     List<String> words = new ArrayList<>();
     if (isUnchecked(host)) {
@@ -63,7 +68,8 @@ final class Logins {
         words,
         inventory.jump(host).map(jump -> jump(jump, host)),
         become(host),
-        timeout(host));
+        timeout(host),
+        false);
   }
 
   /// Where neither a host nor `-T` says how long a login may take. Kubespray's ansible.cfg says 300
@@ -146,24 +152,11 @@ final class Logins {
   private void requireSsh(String host) {
     Optional<String> connection = LoginVariable.CONNECTION.orConfigured(inventory, host);
     String kind = last(connection.orElse("ssh"), '.');
-    if (kind.equals("local")) {
-      throw LoginVariable.CONNECTION.wrong(
-          inventory,
-          host,
-          "is local, but kubegraft connects to every host over SSH, including this machine",
-          "Set for "
-              + host
-              + ": ansible_connection=ssh"
-              + (LoginVariable.ADDRESS.of(inventory, host).isPresent()
-                  ? ""
-                  : " ansible_host=127.0.0.1")
-              + " (sshd must run here), or remove it from the cluster's groups.");
-    }
     if (!SSH.contains(kind)) {
       throw LoginVariable.CONNECTION.wrong(
           inventory,
           host,
-          "is " + connection.orElse("") + "; kubegraft connects to hosts only over SSH",
+          "is " + connection.orElse("") + "; kubegraft connects to hosts only over SSH or locally",
           "Set for " + host + ": ansible_connection=ssh");
     }
     Optional<String> program = LoginVariable.SSH_EXECUTABLE.orConfigured(inventory, host);

@@ -217,6 +217,9 @@ public final class SshOptions implements HostLogins {
   private Optional<Operator.Login> login(Inventory inventory, String name) {
     try {
       Access access = logins(inventory, Optional.empty(), Optional.empty()).to(name);
+      if (access.local()) {
+        return Optional.of(Operator.Login.local(access.become().wanted()));
+      }
       return Optional.of(
           new Operator.Login(
               Optional.of(access.address()).filter(address -> !address.equals(name)),

@@ -1,5 +1,7 @@
 package io.kubegraft.cli.login;
 
+import java.util.Set;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,8 +125,8 @@ class LoginsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "ansible_connection=local|ansible_connection of n1 is local|ansible_host=127.0.0.1",
-        "ansible_connection=local ansible_host=10.0.0.1|is local|n1: ansible_connection=ssh (sshd",
+        "ansible_connection=local ansible_host=203.0.113.9|not have its address|connection=ssh",
+        "ansible_connection=local ansible_host=127.0.0.1 ip=203.0.113.9|203.0.113.9|on n1",
         "ansible_connection=community.docker.docker|is community.docker.docker|connection=ssh",
         "ansible_ssh_executable=/opt/wrap|ansible_ssh_executable of n1 is /opt/wrap|~/.ssh/config",
         "ansible_become_method=su|ansible_become_method of n1 is su|ansible_become_method=sudo",
@@ -144,6 +146,38 @@ class LoginsTest {
               assertThat(e.problem()).contains(problem);
               assertThat(e.mend()).contains(mend);
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ansible_connection=ansible.builtin.local ip=127.0.0.1",
+        "ansible_connection=local ansible_host=203.0.113.9 ip=127.0.0.1",
+        "ansible_connection=local ip=127.0.0.1 ansible_ssh_executable=/opt/wrap"
+      })
+  void aLocalHostNeedsNoSsh(String variables) throws IOException {
+    assertThat(login(variables + " ansible_become=true"))
+        .isEqualTo(Access.local("n1", Access.Become.sudo()));
+  }
+
+  @Test
+  void aLocalHostWithoutAnAddressMustHaveThisMachinesName() throws IOException {
+    Inventory inventory = ofOne("ansible_connection=local ansible_host=127.0.0.1");
+    Set<String> addresses = Set.of("127.0.0.1");
+
+    LocalHost.require(inventory, "n1", new LocalHost.Machine("N1.example.org", addresses));
+    assertThatThrownBy(() -> LocalHost.require(inventory, "n1", new LocalHost.Machine("n2", addresses)))
+        .hasMessageContaining("this machine is named n2");
+  }
+
+  @Test
+  void onlyOneClusterHostCanBeLocal() throws IOException {
+    String one = "[kube_control_plane]\nn1 ansible_connection=local ip=127.0.0.1\n";
+    String other = "\nn2 ansible_connection=local\n";
+
+    assertThat(new Logins(inventory(one + "[desk]" + other), FLAGS).to("n1").local()).isTrue();
+    assertThatThrownBy(() -> new Logins(inventory(one + "[kube_node]" + other), FLAGS).to("n1"))
+        .hasMessageContaining("so is that of n2");
   }
 
   private Inventory configured(String variables, String... environment) throws IOException {
@@ -217,7 +251,7 @@ class LoginsTest {
         List.of(
             "ANSIBLE_BECOME_METHOD=su",
             "ANSIBLE_BECOME_USER=admin",
-            "ANSIBLE_TRANSPORT=local",
+            "ANSIBLE_TRANSPORT=winrm",
             "ANSIBLE_SSH_EXECUTABLE=/x/wrap",
             "ANSIBLE_REMOTE_PORT=many")) {
       Logins logins = new Logins(configured("", setting), FLAGS);
