@@ -1,10 +1,13 @@
 package io.kubegraft.session;
 
+
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.problem.Problem;
+import java.util.Map;
 import java.util.Optional;
 
 /// No API server of the inventory can be read, so that there is nothing to plan from.
@@ -16,10 +19,15 @@ public final class DownException extends RuntimeException {
   private final transient OutageAdvice advice;
 
   DownException(
-      ClusterSpec spec, Outage outage, CertificateSurvey certificates, Optional<String> restoring) {
+      ClusterSpec spec,
+      Outage outage,
+      Map<String, Optional<String>> members,
+      CertificateSurvey certificates,
+      Optional<String> restoring) {
     this.spec = spec;
     this.outage = outage;
-    this.advice = OutageAdvice.of(spec, outage).with(certificates).during(restoring);
+    this.advice =
+        OutageAdvice.of(spec, outage).withCorruption(members).with(certificates).during(restoring);
   }
 
   public Problem problem() {

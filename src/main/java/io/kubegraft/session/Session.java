@@ -1,5 +1,7 @@
 package io.kubegraft.session;
 
+import io.kubegraft.observe.host.CorruptionProbe;
+
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.join.DonorFiles;
@@ -126,6 +128,7 @@ public final class Session implements HostAccess {
         throw new DownException(
             said.orElseGet(() -> LiveRoles.unseen(inventory)),
             e.outage(),
+            e.outage().etcd().hasQuorum() ? Map.of() : CorruptionProbe.survey(fleet, up, forks),
             CertificateProbe.ofFiles(fleet, up, forks),
             MemberDataProbe.restoring(fleet, up, forks));
       }

@@ -1,5 +1,6 @@
 package io.kubegraft.story;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -7,8 +8,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The only member of etcd has lost its data, and a snapshot is there.
-@Story(minutes = 1, covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh")
+/// The only member of etcd has corrupt data, and a snapshot is there.
+@Story(
+    minutes = 3,
+    covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh|/etcd-corruption.sh")
 class DataLostIT {
   @TempDir Path state;
   @TempDir Path folder;
@@ -30,7 +33,15 @@ class DataLostIT {
         .as("while etcd has quorum")
         .isEqualTo(4);
 
-    lab.must("k8s-node1", "systemctl stop etcd; rm -r /var/lib/etcd/member");
+    lab.must(
+        "k8s-node1",
+        "systemctl kill --signal=STOP etcd;"
+            + " dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 count=8 conv=notrunc;"
+            + " systemctl kill --signal=KILL etcd");
+    Lab.until(
+        "status names the cause and the fix",
+        Duration.ofMinutes(2),
+        () -> kubegraft.run("status", "-i", inventory).toString().contains("its data is corrupt"));
     LocalProgram.Ended recovered =
         kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory);
 
@@ -42,6 +53,26 @@ class DataLostIT {
     assertThat(lab.kubectl("get", "configmaps", "-o", "name"))
         .contains("configmap/before")
         .doesNotContain("configmap/after");
+    lab.must("k8s-node1", "find /var/lib/etcd* -path '*before-recovery*' -name '*.wal' | grep .");
     assertThat(kubegraft.run("plan", "--detailed-exitcode", "-i", inventory).exit()).isEqualTo(0);
+  }
+
+  @Test
+  void anIntactDatabaseIsSalvagedWhenOnlyTheLogIsCorrupt(Lab lab) {
+    lab.anew();
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = LabInventories.write(folder).toString();
+    lab.kubectl("create", "configmap", "latest", "--from-literal=data=salvage-me");
+    lab.must(
+        "k8s-node1",
+        "systemctl stop etcd; LC_ALL=C sed -i s/salvage-me/salvage-it/ /var/lib/etcd/member/wal/*.wal;"
+            + " systemctl start etcd || true");
+
+    LocalProgram.Ended refused = kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory);
+    assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
+    lab.follow(refused, "etcd-salvaged.db");
+    kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory).mustBeOk();
+
+    assertThat(lab.kubectl("get", "configmap", "latest", "-o", "yaml")).contains("salvage-me");
   }
 }

@@ -61,6 +61,7 @@ public record EtcdRemains(
   /// @param leads whether the member sees a leader: then there is a quorum, wherever it is
   /// @param learner whether it says that it has no vote
   /// @param blank whether it says that it has no key: then it is no old cluster's
+  /// @param corruption why etcd can't start with this data
   public record Data(
       long bytes,
       long room,
@@ -69,7 +70,21 @@ public record EtcdRemains(
       boolean answers,
       boolean leads,
       boolean learner,
-      boolean blank) {}
+      boolean blank,
+      Optional<String> corruption) {
+    /// Data that is not known to be corrupt.
+    public Data(
+        long bytes,
+        long room,
+        Optional<Long> revision,
+        long index,
+        boolean answers,
+        boolean leads,
+        boolean learner,
+        boolean blank) {
+      this(bytes, room, revision, index, answers, leads, learner, blank, Optional.empty());
+    }
+  }
 
   /// @param folder that has the folder `member`
   /// @param written when it was last written to: `2026-12-17 18:00:05 UTC`, by the host's clock

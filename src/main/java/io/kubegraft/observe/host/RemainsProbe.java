@@ -7,6 +7,7 @@ import io.kubegraft.cluster.etcd.EtcdRemains;
 import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.cluster.etcd.EtcdSurvey.Found;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -81,7 +82,7 @@ public final class RemainsProbe {
             Script.of(
                     "look for what is left of etcd",
                     "observe/host/room.sh",
-                    "observe/host/etcd-kind.sh",
+                    "observe/host/etcd-corruption.sh",
                     "observe/host/remains.sh")
                 .with("verify", verify ? "yes" : "no"),
             verify ? VERIFYING : LIMIT));
@@ -151,7 +152,8 @@ public final class RemainsProbe {
         // An ID may be beyond what a signed number holds.
         !status.path("leader").asText("0").equals("0"),
         status.path("isLearner").asBoolean(),
-        facts.containsKey("blank"));
+        facts.containsKey("blank"),
+        Optional.ofNullable(facts.get("corrupt")).map(Reported::line));
   }
 
   /// `2026-12-17T18:00:05Z /var/lib/etcd.before-recovery-…`

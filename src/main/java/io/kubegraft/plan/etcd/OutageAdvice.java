@@ -1,9 +1,11 @@
 package io.kubegraft.plan.etcd;
 
+
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.cluster.certificates.CertificateUse;
 import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.EtcdHosts;
@@ -31,6 +33,30 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
 
   public static OutageAdvice of(ClusterSpec spec, Outage outage) {
     return new Reading(spec, outage).advice();
+  }
+
+  /// The API server is only a symptom while a member can't read its data.
+  ///
+  /// @param members by host, for those that are up: why its data is corrupt, if it is
+  public OutageAdvice withCorruption(Map<String, Optional<String>> members) {
+    List<String> damaged =
+        members.entrySet().stream()
+            .flatMap(it ->
+                it.getValue().stream()
+                    .map(why -> "etcd on " + it.getKey() + " can't start: " + why))
+            .toList();
+    if (damaged.isEmpty()) {
+      return this;
+    }
+    boolean all = damaged.size() == members.size();
+    return new OutageAdvice(
+        code,
+        headline,
+        Stream.concat(damaged.stream(), facts.stream()).toList(),
+        all && code != Code.ETCD_QUORUM_LOST
+            ? Next.kubegraft("recover")
+                .as("shows what can be recovered, and keeps the damaged data")
+            : next);
   }
 
   /// Expired certificates look like any other outage, and like a lost quorum.

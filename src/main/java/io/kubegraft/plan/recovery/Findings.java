@@ -26,7 +26,7 @@ final class Findings {
     remains
         .member()
         .ifPresentOrElse(
-            member -> words.add(member.name() + (member.runs() ? " runs" : " is stopped")),
+            member -> words.add(member.name() + state(member, remains)),
             () -> words.add("no etcd was ever set up"));
     if (remains.member().isPresent()) {
       words.add(
@@ -44,5 +44,13 @@ final class Findings {
       words.add("newest snapshot of " + remains.snapshots().getFirst().taken());
     }
     return String.join(", ", words);
+  }
+
+  private static String state(EtcdRemains.Member member, EtcdRemains remains) {
+    return remains
+        .data()
+        .flatMap(EtcdRemains.Data::corruption)
+        .map(why -> " can't start (" + why + ")")
+        .orElse(member.runs() ? " runs" : " is stopped");
   }
 }

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.recovery;
 
+
 import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.cluster.etcd.EtcdRemains;
@@ -251,9 +252,7 @@ public record Recovery(
                               survey.on(host).filter(EtcdRemains::isStacked).isPresent()
                                   ? "systemctl restart kubelet; crictl ps -a --name etcd"
                                   : "systemctl start etcd; journalctl -u etcd -n 50")))
-              .then(
-                  Next.kubegraft("status")
-                      .as("if a member's data is corrupt, move its directory aside and recover")));
+              .then(Next.kubegraft("status").as("check again afterwards")));
     }
 
     private Recovery fromMember(Map<String, EtcdRemains> alive, Optional<BackupContents> backup) {
@@ -335,6 +334,11 @@ public record Recovery(
       Optional<Refusal> newer = newerAside(best.map(kept -> kept.snapshot().taken()).orElse(""));
       if (newer.isPresent()) {
         return refused(newer.get());
+      }
+      Optional<Refusal> salvage =
+          Salvage.of(survey, best.flatMap(kept -> kept.snapshot().revision()).orElse(0L));
+      if (salvage.isPresent()) {
+        return refused(salvage.get());
       }
       if (best.isEmpty()) {
         return refused(nothingLeft(all.stream().map(Kept::host).distinct().toList()));
@@ -428,7 +432,7 @@ public record Recovery(
       String lead =
           learner
               ? "the only surviving member is a learner, which does not vote and may lack data"
-              : "no reachable member has its data";
+              : "no reachable member has usable data";
       if (!withSnapshots.isEmpty()) {
         return new Refusal(
             Code.RECOVERY,

@@ -101,7 +101,7 @@ final class RecoverySteps {
                     member.folder(),
                     path,
                     revision),
-                "no member has its data, and " + why,
+                "no member has usable data, and " + why,
                 standAside(after));
     return follow(List.of(restored), true);
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 ///
 /// @param urls peer URLs of all voters
 /// @param served whether there is a quorum, seen by anybody
-/// @param alive hosts that have the data of a voter, by name
+/// @param alive hosts that have the usable data of a voter, by name
 record Voters(List<String> urls, boolean served, SequencedMap<String, EtcdRemains> alive) {
   static Voters of(EtcdSurvey survey) {
     List<String> urls = urls(survey);
@@ -26,7 +26,10 @@ record Voters(List<String> urls, boolean served, SequencedMap<String, EtcdRemain
       served |= remains.data().filter(EtcdRemains.Data::leads).isPresent();
       boolean votes =
           remains.member().filter(member -> urls.contains(member.peerUrl())).isPresent()
-              && remains.data().filter(data -> !data.learner()).isPresent();
+              && remains
+                  .data()
+                  .filter(data -> !data.learner() && data.corruption().isEmpty())
+                  .isPresent();
       if (votes) {
         alive.put(entry.getKey(), remains);
       }

@@ -80,6 +80,7 @@ if [ -d "${wal:-$data/member/wal}" ] && [ -e "$data/member/snap/db" ]; then
       case $said in *blank) fact blank yes ;; esac
       ;;
     *)
+      fact corrupt "$(etcd_corruption "$data")"
       # A member that was started without a quorum answers nobody. Its file is locked, a copy isn't.
       db=$(($(stat -L -c %s "$data/member/snap/db") / 1024 + 1))
       if [ -n "$opens" ] && [ "$free" -ge "$(room_needed $db)" ]; then

@@ -1,10 +1,12 @@
 package io.kubegraft.plan.etcd;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.cluster.etcd.EtcdState;
+import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.problem.Next;
@@ -12,9 +14,11 @@ import io.kubegraft.problem.Operator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /// Three hosts, each control plane and etcd member, of which some are off.
@@ -43,6 +47,22 @@ class OutageAdviceTest {
             kubegraft status   # check again afterwards
             kubegraft recover   # only if the lost members can't come back: recovers from what survives\
             """);
+  }
+
+  @Test
+  void corruptDataOfTheOnlyMemberLeadsToRecoverAndNotToTheApiServer() {
+    SequencedMap<String, Outage.Seen> hosts = new TreeMap<>();
+    hosts.put("k8s-node1", new Outage.Seen(Health.healthy(), Optional.of(ETCD_FAILED)));
+    var etcd = new EtcdState(Set.of(), List.of(), new Health.Unknown("connection refused"));
+    OutageAdvice plain =
+        OutageAdvice.of(Specs.example("1-start.ini"), new Outage(hosts, etcd, Optional.empty()));
+
+    OutageAdvice corrupt =
+        plain.withCorruption(Map.of("k8s-node1", Optional.of("its data is corrupt")));
+
+    assertThat(corrupt.facts()).startsWith("etcd on k8s-node1 can't start: its data is corrupt");
+    assertThat(corrupt.next().inWords(Operator.unknown())).startsWith("kubegraft recover");
+    assertThat(plain.withCorruption(Map.of("k8s-node1", Optional.empty()))).isEqualTo(plain);
   }
 
   @Test

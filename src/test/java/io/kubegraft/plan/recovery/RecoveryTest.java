@@ -1,5 +1,6 @@
 package io.kubegraft.plan.recovery;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.etcd.EtcdRemains;
@@ -9,6 +10,7 @@ import io.kubegraft.cluster.etcd.EtcdSurvey.Found;
 import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.step.Note;
+import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -59,6 +61,39 @@ class RecoveryTest {
     assertRefused(Code.RECOVERY, "quorum can be regained without data loss");
     assertThat(judged().refusals().getFirst().next().inWords(Operator.unknown()))
         .contains("ssh k8s-node2 'systemctl start etcd;", "ssh k8s-node3 'systemctl start etcd;");
+  }
+
+  @Test
+  void corruptDataCountsAsLost() {
+    var corrupt =
+        Optional.of(
+            new EtcdRemains.Data(
+                1,
+                9,
+                Optional.of(30L),
+                0,
+                false,
+                false,
+                false,
+                false,
+                Optional.of("its data is corrupt")));
+    hosts.put("k8s-node1", read(1, corrupt, snapshot("/var/backups/kubegraft/etcd-1.db", 12)));
+    hosts.put("k8s-node2", read(2, corrupt));
+    hosts.put("k8s-node3", read(3, data(20)));
+
+    assertThat(judged().home()).contains("k8s-node3");
+    assertThat(judged().found().getFirst()).contains("can't start (its data is corrupt)");
+
+    hosts.put("k8s-node3", read(3, corrupt));
+
+    assertRefused(Code.RECOVERY, "its database is intact, and newer than any snapshot");
+
+    hosts.put("k8s-node1", read(1, corrupt, snapshot("/var/backups/kubegraft/etcd-1.db", 30)));
+
+    assertThat(judged().steps())
+        .extracting(Step::action)
+        .hasAtLeastOneElementOfType(RecoveryAction.RestoreSnapshot.class);
+    assertThat(judged().notes().toString()).contains("(revision 30) is lost");
   }
 
   @Test
