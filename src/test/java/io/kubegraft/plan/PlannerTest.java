@@ -317,7 +317,7 @@ final class PlannerTest {
 
   @Test
   void aClusterOlderOrNewerThanAnyThatWasRunIsToldOnceAndGoesOn() {
-    for (String version : List.of("v1.19.16", "v1.38.0")) {
+    for (String version : List.of("v1.19.16", "v1.21.0", "v1.26.6", "v1.29.15", "v1.38.0")) {
       cluster.version = version;
       cluster.donor("k8s-node4").seen("k8s-node6", 16);
       Plan plan = plan(Specs.example("2-add-worker.ini"));
@@ -803,7 +803,16 @@ final class PlannerTest {
   }
 
   @Test
-  void aNetworkThatKeepsItsStateInEtcdLeavesTheNewcomerOut() {
+  void aHostWithoutConntrackJoinsWithoutKubeadmsCheckForIt() {
+    cluster.seen("k8s-node6", Sample.facts(facts -> facts.missingTools.add("conntrack")));
+
+    assertThat(action(plan(Specs.example("2-add-worker.ini")), "join/k8s-node6").toString())
+        .contains("FileExisting-conntrack");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/etc/calico/certs", "/etc/cilium/certs"})
+  void aNetworkThatKeepsItsStateInEtcdLeavesTheNewcomerOut(String certificates) {
     cluster.seen("k8s-node6", 16);
     cluster.daemonSets.add(
         new DaemonSet(
@@ -813,7 +822,7 @@ final class PlannerTest {
             List.of(),
             List.of(),
             Set.of("calico:1"),
-            Set.of("/etc/calico/certs"),
+            Set.of(certificates),
             1));
     assertThat(plan(Specs.example("2-add-worker.ini")).leftOut())
         .singleElement()

@@ -10,7 +10,7 @@ public final class Tools {
   public static final List<String> OF_A_NODE =
       List.of("gzip", "ip", "iptables", "modprobe", "mount", "nsenter", "sysctl", "tar");
 
-  /// kubeadm asks for it below Kubernetes 1.32.
+  /// kubeadm checks for it below Kubernetes 1.32, but only kube-proxy runs it, from its own image.
   public static final String CONNTRACK = "conntrack";
 
   /// kubeadm asks for it from Kubernetes 1.33 on.

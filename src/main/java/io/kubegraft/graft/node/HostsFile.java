@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// What a newcomer gets in /etc/hosts: the block that Kubespray (up to 2.28) keeps there, with a
@@ -26,9 +27,20 @@ final class HostsFile {
   /// The newcomer's whole files by their paths; none if nothing is wanted in them.
   static Map<String, String> wanted(
       NodeModel donor, Rewrite rewrite, List<String> lines, Host newcomer) {
-    Set<String> block = new LinkedHashSet<>(donor.hostsBlock());
-    donor.hostsBlock().stream().map(rewrite::apply).forEach(block::add);
-    return wanted(newcomer, lines, block);
+    return wanted(newcomer, lines, block(donor.hostsBlock(), rewrite::apply));
+  }
+
+  /// The donor's block with the newcomer's line. The donor may still list a former host with the
+  /// newcomer's name or address, and the first match would win.
+  static Set<String> block(List<String> donors, UnaryOperator<String> rewrite) {
+    List<String> own = donors.stream().map(rewrite).filter(line -> !donors.contains(line)).toList();
+    Set<String> taken =
+        own.stream().flatMap(line -> words(line).stream()).collect(Collectors.toSet());
+    Set<String> block = new LinkedHashSet<>(donors);
+    block.removeIf(
+        line -> rewrite.apply(line).equals(line) && words(line).stream().anyMatch(taken::contains));
+    donors.stream().filter(block::contains).map(rewrite).toList().forEach(block::add);
+    return block;
   }
 
   /// cloud-init's template, where the host has one, comes first: a run that ends between the two

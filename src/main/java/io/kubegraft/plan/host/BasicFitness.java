@@ -21,10 +21,7 @@ final class BasicFitness {
   /// What kubeadm's preflight wants (`ControlPlaneMem`); Kubespray itself is content with 1500.
   private static final long CONTROL_PLANE_MEMORY_KIB = 1700 * MIB;
 
-  /// From this minor version on kubeadm doesn't ask for conntrack.
-  private static final int WITHOUT_CONNTRACK = 32;
-
-  /// And from this one on for losetup.
+  /// From this minor version on, kubeadm requires losetup.
   private static final int WITH_LOSETUP = 33;
 
   private BasicFitness() {}
@@ -191,14 +188,8 @@ final class BasicFitness {
       expectations
           .cluster()
           .map(cluster -> minor(cluster.kubernetes()))
-          .ifPresent(minor -> {
-            if (minor < WITHOUT_CONNTRACK) {
-              tools.add(Tools.CONNTRACK);
-            }
-            if (minor >= WITH_LOSETUP) {
-              tools.add(Tools.LOSETUP);
-            }
-          });
+          .filter(minor -> minor >= WITH_LOSETUP)
+          .ifPresent(_ -> tools.add(Tools.LOSETUP));
     }
     if (expectations.etcdCertificates()) {
       tools.addAll(Tools.FOR_CERTIFICATES);

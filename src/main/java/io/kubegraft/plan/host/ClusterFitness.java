@@ -149,7 +149,11 @@ final class ClusterFitness {
         found,
         wanted,
         Code.HOST_CLOCK,
-        OsFamily.of(facts).setClock(expectations.host()));
+        // A synchronised clock is right, so the one that it is compared with is wrong.
+        facts.clockSynced().orElse(false) && expectations.cluster().isPresent()
+            ? Next.on(reference, "timedatectl")
+                .as("synchronise this clock: " + expectations.host() + " is synchronised already")
+            : OsFamily.of(facts).setClock(expectations.host()));
   }
 
   private static String seconds(long millis) {

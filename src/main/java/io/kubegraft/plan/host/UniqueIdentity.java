@@ -129,7 +129,9 @@ final class UniqueIdentity {
           Code.HOST_CLONED,
           Next.on(expectations.host(), NEW_MACHINE_ID));
     }
+    // A clone that is a live node already keeps its ID when it gets another role.
     return first(others, node -> node.machineId().equals(facts.machineId()))
+        .filter(_ -> expectations.node() || !isNode(facts, expectations))
         .map(twin ->
             FitnessRow.unfit(
                 "machine-id",

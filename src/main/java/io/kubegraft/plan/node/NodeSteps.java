@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// place. Those that a control plane has beyond them are `ControlPlaneSteps`.
 public final class NodeSteps {
   private static final List<String> ETCD_CERTIFICATES =
-      List.of("/etc/ssl/etcd", "/etc/calico/certs");
+      List.of("/etc/ssl/etcd", "/etc/calico/certs", "/etc/cilium/certs");
   private static final String ROOTS_KUBECONFIG = "/root/.kube/config";
 
   private final ClusterSpec spec;

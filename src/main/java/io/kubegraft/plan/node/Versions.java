@@ -17,7 +17,8 @@ import java.util.Optional;
 public final class Versions {
 
   private static final int WIDER_SKEW = 28;
-  private static final int OLDEST_RUN = 20;
+  private static final int OLD_RUN = 20;
+  private static final int OLDEST_RUN = 30;
   private static final int NEWEST_RUN = 37;
 
   /// With what it was run for real.
@@ -142,10 +143,13 @@ public final class Versions {
             && Math.abs(left.get().minor() - right.get().minor()) <= 1);
   }
 
-  /// Told of a cluster older or newer than any with which this was run.
+  /// A note for a version that kubegraft was not tested with.
   public static Optional<String> note(ClusterState state) {
     return Minor.in(state.api().version())
-        .filter(it -> it.major() != 1 || it.minor() < OLDEST_RUN || it.minor() > NEWEST_RUN)
+        .filter(it ->
+            it.major() != 1
+                || (it.minor() < OLDEST_RUN && it.minor() != OLD_RUN)
+                || it.minor() > NEWEST_RUN)
         .map(_ ->
             "the cluster runs Kubernetes "
                 + state.api().version()

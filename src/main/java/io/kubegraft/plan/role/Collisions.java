@@ -47,13 +47,8 @@ public final class Collisions {
 
   /// A host that is a node of this cluster already, under another name than the inventory's.
   public static Optional<LeftOut> alias(HostSpec host, HostFacts facts, ClusterState state) {
-    if (!facts.cluster().kubeletCa().equals(Optional.of(state.settings().caFingerprint()))) {
-      return Optional.empty();
-    }
-    return state.nodes().stream()
+    return OwnNode.of(facts, state.settings().caFingerprint(), state.nodes())
         .filter(node -> !node.name().equals(host.nodeName()))
-        .filter(node -> node.machineId().equals(facts.machineId()))
-        .findFirst()
         .map(node ->
             new LeftOut(
                 host.name(),

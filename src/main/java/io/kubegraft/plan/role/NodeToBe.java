@@ -2,6 +2,7 @@ package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.host.Tools;
 import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Taint;
@@ -72,7 +73,8 @@ public record NodeToBe(
   }
 
   /// What of kubeadm's preflight is left out: the manifests folder, which the donor's static pods
-  /// fill before; and the judgement of the kernel, where a Ready node runs one of the same version.
+  /// fill before; conntrack, which is an optional package; and the judgement of the kernel, where a
+  /// Ready node runs one of the same version.
   public List<String> ignored(ClusterState state) {
     List<String> ignored = new ArrayList<>();
     ignored.add("DirAvailable--etc-kubernetes-manifests");
@@ -80,6 +82,9 @@ public record NodeToBe(
         .anyMatch(
             node -> node.ready().isHealthy() && Kernel.alike(node.kernel(), facts.kernel()))) {
       ignored.add("SystemVerification");
+    }
+    if (facts.missingTools().contains(Tools.CONNTRACK)) {
+      ignored.add("FileExisting-conntrack");
     }
     return ignored;
   }

@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class HostsFileTest {
   private static final Set<String> LINES =
@@ -22,6 +24,19 @@ final class HostsFileTest {
             10.0.0.2 b.local b
             # Ansible inventory hosts END
             """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"10.0.0.7 c.local c", "10.0.0.3 gone.local gone", "10.0.0.3 c.local c"})
+  void aStaleLineWithTheNewcomersNameOrAddressIsDropped(String stale) {
+    String donor = "10.0.0.2 b.local b";
+    String own = "10.0.0.3 c.local c";
+
+    assertThat(
+            HostsFile.block(
+                List.of("10.0.0.1 a.local a", stale, donor),
+                line -> line.equals(donor) ? own : line))
+        .containsExactlyInAnyOrder("10.0.0.1 a.local a", donor, own);
   }
 
   @Test

@@ -541,9 +541,9 @@ class FitnessTest {
 
     @ParameterizedTest
     @CsvSource({
-      "debian,'apt-get update && apt-get install -y conntrack iproute2'",
-      "rocky,'dnf install -y conntrack-tools iproute'",
-      "opensuse-leap,'zypper --non-interactive install conntrack-tools iproute2'",
+      "debian,'apt-get update && apt-get install -y iproute2'",
+      "rocky,'dnf install -y iproute'",
+      "opensuse-leap,'zypper --non-interactive install iproute2'",
     })
     void getsItsMissingToolsByItsOwnPackageManager(String id, String command) {
       FitnessRow row =
@@ -554,8 +554,8 @@ class FitnessTest {
                 it.missingTools.addAll(List.of("conntrack", "ip"));
               });
 
-      assertThat(row.found()).isEqualTo("no conntrack, ip");
-      assertThat(mend(row).inWords()).isEqualTo("install conntrack, ip (" + command + ")");
+      assertThat(row.found()).isEqualTo("no ip");
+      assertThat(mend(row).inWords()).isEqualTo("install ip (" + command + ")");
     }
 
     @Test
@@ -590,16 +590,16 @@ class FitnessTest {
 
     @ParameterizedTest
     @CsvSource({
-      "v1.20.2,true,false",
-      "v1.31.14,true,false",
-      "v1.32.0,false,false",
-      "v1.33.0,false,true",
-      "v1.38.0-rc.0,false,true",
-      "v2.0.0,true,false",
-      "'',true,false"
+      "v1.20.2,false",
+      "v1.31.14,false",
+      "v1.32.0,false",
+      "v1.33.0,true",
+      "v1.38.0-rc.0,true",
+      "v2.0.0,false",
+      "'',false"
     })
-    void needsConntrackAndLosetupOnlyWhereKubeadmAsksForThem(
-        String kubernetes, boolean conntrack, boolean losetup) {
+    void needsLosetupOnlyWhereKubeadmAsksForItAndNeverConntrack(
+        String kubernetes, boolean losetup) {
       Cluster cluster = cluster(0, false, NODE4);
       Expectations given =
           worker(
@@ -616,7 +616,7 @@ class FitnessTest {
                   false));
 
       assertThat(row("tools", given, it -> it.missingTools.add("conntrack")).verdict().fit())
-          .isEqualTo(!conntrack);
+          .isTrue();
       assertThat(row("tools", given, it -> it.missingTools.add("losetup")).verdict().fit())
           .isEqualTo(!losetup);
     }
@@ -1106,6 +1106,11 @@ class FitnessTest {
       assertThat(row.wanted()).isEqualTo("within 2 s of k8s-node1");
       assertThat(howTo(row)).contains("chronyc makestep");
     }
+
+    @Test
+    void thatIsSynchronisedPointsAtTheControlPlane() {
+      assertThat(howTo(row("clock", it -> it.skewMillis = 3000))).startsWith("ssh k8s-node1 ");
+    }
   }
 
   @Nested
@@ -1152,6 +1157,29 @@ class FitnessTest {
       assertThat(Fitness.unfit(Fitness.judge(Sample.facts(joined), expectations))).isEmpty();
       assertThat(row("leftovers", expectations, joined).found())
           .isEqualTo("it is a node of this cluster");
+    }
+
+    @Test
+    void mayBeAClonesWhenALiveNodeOnlyGetsAnEtcdMember() {
+      var twin = new Expectations.Neighbour("k8s-node4", Set.of(), ITSELF.machineId(), "");
+      Expectations worker = worker(cluster(0, false, twin, ITSELF));
+      var member =
+          new Expectations(
+              worker.host(),
+              worker.nodeName(),
+              worker.ip(),
+              false,
+              false,
+              true,
+              true,
+              Set.of(),
+              worker.donor(),
+              worker.cluster(),
+              worker.setup());
+
+      assertThat(row("machine-id", member, it -> it.kubeletCa = Optional.of(CA)).verdict().fit())
+          .isTrue();
+      assertThat(row("machine-id", member, _ -> {}).verdict().fit()).isFalse();
     }
 
     @Test
