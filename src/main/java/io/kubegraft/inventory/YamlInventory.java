@@ -1,5 +1,6 @@
 package io.kubegraft.inventory;
 
+
 import io.kubegraft.problem.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +55,14 @@ final class YamlInventory {
     return "Convert it with Ansible, and use the new file:\n" + conversion(source);
   }
 
-  /// Into a file that is not there yet: the source itself is often called hosts.yml.
+  /// The new file goes beside the source, where Ansible finds the same group_vars and host_vars. It
+  /// must not exist yet: the source itself is often called hosts.yml.
   static String conversion(Path source) {
-    String name = "hosts.yml";
-    for (int n = 2; Files.exists(Path.of(name)); n++) {
-      name = "hosts-" + n + ".yml";
+    Path target = source.resolveSibling("hosts.yml");
+    for (int n = 2; Files.exists(target); n++) {
+      target = source.resolveSibling("hosts-" + n + ".yml");
     }
-    return "ansible-inventory --list -i " + Shell.word(source) + " -y > " + name;
+    return "ansible-inventory --list -i " + Shell.word(source) + " -y > " + Shell.word(target);
   }
 
   private void group(Tree.Entry entry) {

@@ -107,7 +107,12 @@ final class BadInputTest {
   void aBinaryFile() throws IOException {
     Path file = directory.resolve("program");
     Files.write(file, new byte[] {0x7f, 'E', 'L', 'F', 0, 1});
-    assertAt(refused(file), file, 0, "binary", "ansible-inventory --list -i " + file + " -y");
+    assertAt(
+        refused(file),
+        file,
+        0,
+        "binary",
+        "ansible-inventory --list -i " + file + " -y > " + file.resolveSibling("hosts.yml"));
   }
 
   @Test
@@ -280,7 +285,11 @@ final class BadInputTest {
     assertRefused(
         "c.ini", group + "n1;ip=192.0.2.1;x=y\n", 2, "This file was saved", "with spaces");
     assertRefused(
-        "d.ini", group + "n1 ansible_host=http://192.0.2.1/\n", 2, "is not an address", "alone");
+        "d.ini",
+        group + "n1 ansible_host=http://192.0.2.1/\n",
+        2,
+        "is not an address",
+        "Give only");
     assertRefused("e.yml", "```yaml\nall:\n```\n", 1, "was pasted from a chat", "Delete it");
     assertRefused("f.yml", "all:\n  hosts: {n1: }\n\u001A", 3, "U+001A", "Delete it");
   }
