@@ -1,11 +1,15 @@
 package io.kubegraft.cli;
 
+import java.time.Duration;
+
 import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.cli.option.OutputOptions;
 import io.kubegraft.cli.option.ShownInventory;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.observe.host.NodeHealthProbe;
+import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.run.SiblingSurvey;
@@ -90,7 +94,8 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
             .with(
                 SiblingSurvey.inService(session.fleet(), seen, state, session.forks()),
                 StoreSurvey.of(session, state, deep),
-                StageSurvey.of(session, state, seen.stream().map(HostSpec::name).toList()));
+                StageSurvey.of(session, state, seen.stream().map(HostSpec::name).toList()),
+                diagnoses(session, state));
     output.print(format ->
         switch (format) {
           case TEXT ->
@@ -99,6 +104,14 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
           case JSON -> StatusJson.render(status);
         });
     return status.isHealthy() ? ExitCode.OK : ExitCode.REFUSED;
+  }
+
+  /// One short round of logins: such hosts are often powered off, and `status` must stay quick.
+  private static List<NodeDiagnosis> diagnoses(Session session, ClusterState state) {
+    List<String> hosts =
+        NodeDiagnosis.candidates(session.spec(), state).stream().limit(session.forks()).toList();
+    return NodeDiagnosis.all(
+        session.spec(), state, NodeHealthProbe.survey(session.fleet(), hosts, session.forks(), Duration.ofMillis(2500)));
   }
 
   /// Every host of the inventory that has a role, if it is asked for.

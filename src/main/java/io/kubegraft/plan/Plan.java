@@ -77,6 +77,16 @@ public record Plan(
     return new Plan(List.of(), why, List.of(), List.of(), new TreeSet<>());
   }
 
+  public Plan with(LeftOut host) {
+    return new Plan(
+        steps,
+        refusals,
+        Stream.concat(leftOut.stream(), Stream.of(host)).toList(),
+        notes,
+        opens,
+        impacts);
+  }
+
   public Plan with(Note note) {
     return new Plan(
         steps,

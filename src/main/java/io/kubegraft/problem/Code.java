@@ -251,6 +251,10 @@ public enum Code {
       Group.CLUSTER,
       "kubegraft does not support this yet",
       "The message shows what is not supported. Kubespray or kubeadm can usually do it."),
+  NODE_REINSTALLED(
+      Group.JOINING,
+      "A node's host was reinstalled",
+      "The Node still exists, but its host has no Kubernetes configuration. `kubegraft replace HOST HOST --offline` deletes the Node and joins the host again."),
   HOST_ROLE_CHANGE(
       Group.JOINING,
       "A live node would change its role",

@@ -67,7 +67,8 @@ public final class StatusReading {
             .flatMap(use -> SingleEndpoint.trouble(state, use)),
         session.cluster().api().rotations().all(),
         StoreReport.NONE,
-        Map.of());
+        Map.of(),
+        List.of());
   }
 
   /// By member ID; where the inventory knows none, the address.

@@ -1,13 +1,17 @@
 package io.kubegraft.operation.grow;
 
+import java.time.Duration;
+
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.NodeHealthProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.certificates.ReturningNodes;
 import io.kubegraft.plan.grow.GrowthFindings;
 import io.kubegraft.plan.grow.Planner;
+import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.ClusterOperation;
@@ -39,7 +43,16 @@ public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
         CertificateProbe.survey(
             session.fleet(),
             ReturningNodes.toRead(session.spec(), found.state(), read),
-            session.forks()));
+            session.forks()),
+        NodeDiagnosis.all(
+            session.spec(),
+            found.state(),
+            NodeHealthProbe.survey(
+                session.fleet(),
+                NodeDiagnosis.candidates(session.spec(), found.state()).stream()
+                    .filter(read::contains)
+                    .toList(),
+ session.forks(), Duration.ofSeconds(30))));
   }
 
   /// For a cluster as it will be when other steps are done.
@@ -61,16 +74,19 @@ public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
         session.cluster().read().with(before.state().hosts()),
         before.models(),
         before.references(),
-        before.certificates());
+        before.certificates(),
+        before.diagnoses());
   }
 
   @Override
   public Plan plan(ClusterSpec spec, GrowthFindings found) {
-    return ReturningNodes.before(
-        Planner.plan(spec, found.state(), found.models(), scope, found.references()),
-        spec,
-        found.state(),
-        found.certificates());
+    return NodeDiagnosis.addTo(
+        ReturningNodes.before(
+            Planner.plan(spec, found.state(), found.models(), scope, found.references()),
+            spec,
+            found.state(),
+            found.certificates()),
+        found.diagnoses());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.etcd.EtcdAlarm;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.etcd.EtcdCommands;
 import io.kubegraft.plan.etcd.SickMembers;
+import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.problem.Next;
 import io.kubegraft.view.text.Names;
 import java.util.ArrayList;
@@ -30,11 +31,13 @@ final class StatusNext {
     all.add(new StoreText(status).next());
     members(status).limit(EACH).forEach(all::add);
     servers(status).limit(EACH).forEach(all::add);
+    status.diagnoses().stream().limit(EACH).map(NodeDiagnosis::next).forEach(all::add);
+    List<String> diagnosed = status.diagnoses().stream().map(NodeDiagnosis::host).toList();
     List<String> down =
         status.cluster().nodes().stream()
             .filter(node -> !node.ready().isHealthy())
             .map(Node::name)
-            .filter(name -> !status.notInInventory().contains(name))
+            .filter(name -> !status.notInInventory().contains(name) && !diagnosed.contains(name))
             .toList();
     down.stream()
         .limit(EACH)
@@ -47,7 +50,7 @@ final class StatusNext {
               .as("fixes what is outdated there, before new hosts join"));
     } else if (!status.drifts().isEmpty() || !status.unfinished().isEmpty()) {
       all.add(Next.kubegraft("apply").as("fixes what is outdated or unfinished"));
-    } else if (!down.isEmpty()) {
+    } else if (!down.isEmpty() || status.diagnoses().stream().anyMatch(it -> !it.reinstalled())) {
       all.add(
           Next.kubegraft("apply")
               .as("starts stopped kubelets, including those with an expired certificate"));

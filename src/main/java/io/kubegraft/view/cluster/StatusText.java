@@ -16,6 +16,7 @@ import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.controlplane.Drift;
 import io.kubegraft.plan.controlplane.Drifts;
 import io.kubegraft.plan.etcd.EtcdFaultTolerance;
+import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.StagedHosts;
 import io.kubegraft.plan.step.Many;
@@ -55,6 +56,7 @@ public final class StatusText {
   /// @param lacks beside their siblings, by host, of those that were asked; empty for one that did
   ///   not tell
   /// @param endpointTrouble what is wrong with an endpoint that leads to one control plane only
+  /// @param diagnoses why nodes are NotReady, as far as their hosts show it
   public record Status(
       ClusterState cluster,
       Derived derived,
@@ -68,7 +70,8 @@ public final class StatusText {
       Optional<String> endpointTrouble,
       List<Rotation> rotations,
       StoreReport store,
-      Map<String, Staged> staged) {
+      Map<String, Staged> staged,
+      List<NodeDiagnosis> diagnoses) {
     /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
@@ -92,7 +95,8 @@ public final class StatusText {
           Optional.empty(),
           List.of(),
           StoreReport.NONE,
-          Map.of());
+          Map.of(),
+          List.of());
     }
 
     public Status {
@@ -104,11 +108,14 @@ public final class StatusText {
     }
 
     public Status with(Map<String, Optional<List<Lack>>> found) {
-      return with(found, store, staged);
+      return with(found, store, staged, diagnoses);
     }
 
     public Status with(
-        Map<String, Optional<List<Lack>>> found, StoreReport data, Map<String, Staged> waiting) {
+        Map<String, Optional<List<Lack>>> found,
+        StoreReport data,
+        Map<String, Staged> waiting,
+        List<NodeDiagnosis> causes) {
       return new Status(
           cluster,
           derived,
@@ -122,7 +129,8 @@ public final class StatusText {
           endpointTrouble,
           rotations,
           data,
-          waiting);
+          waiting,
+          causes);
     }
 
     /// What a run began and has not finished.
@@ -443,6 +451,7 @@ public final class StatusText {
                             + group.first().name()
                             + " is ")
                     + group.first().readiness()));
+    status.diagnoses().forEach(it -> page.problem(look.red("✘"), it.host() + ": " + it.cause()));
   }
 
   /// One line where all are alike; otherwise who has which.

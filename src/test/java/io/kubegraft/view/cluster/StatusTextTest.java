@@ -74,7 +74,8 @@ class StatusTextTest {
                 Optional.of("a:6443 points only to n1"),
                 List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())),
                 StoreReport.NONE,
-                Map.of())
+                Map.of(),
+                List.of())
             .with(Map.of());
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 points");
@@ -309,7 +310,8 @@ class StatusTextTest {
                 List.of(),
                 Optional.empty(),
                 Map.of()),
-            Map.of());
+            Map.of(),
+            List.of());
     String text = StatusText.render(status, Look.plain());
     assertThat(text).contains(words);
     assertThat(text.contains("kubegraft defrag")).isEqualTo(!words.isEmpty());
@@ -326,7 +328,8 @@ class StatusTextTest {
                 List.of(),
                 Optional.of(new StoreHashes(7, Map.of("a", "1", "b", "2"))),
                 Map.of()),
-            Map.of());
+            Map.of(),
+            List.of());
     assertThat(status.isHealthy()).isFalse();
     assertThat(StatusJson.render(status)).containsPattern("\"same\" ?: ?false");
   }

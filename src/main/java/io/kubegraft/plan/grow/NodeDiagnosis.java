@@ -1,0 +1,146 @@
+package io.kubegraft.plan.grow;
+
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.node.NodeHealth;
+import io.kubegraft.cluster.value.HostAnswers;
+import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.host.Addresses;
+import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Note;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Why a node is NotReady, and the command that fixes it.
+///
+/// @param host its inventory name
+/// @param reinstalled whether the host is blank, so that the node must join again
+public record NodeDiagnosis(String host, String cause, Next next, boolean reinstalled) {
+  /// The hosts of live nodes that are NotReady.
+  public static List<String> candidates(ClusterSpec spec, ClusterState state) {
+    return spec.hosts().stream()
+        .filter(host ->
+            state
+                .node(host.nodeName())
+                .filter(node -> !node.ready().isHealthy() && !Grafting.isUnfinished(node))
+                .isPresent())
+        .map(HostSpec::name)
+        .toList();
+  }
+
+  /// One for each host that shows a cause.
+  public static List<NodeDiagnosis> all(
+      ClusterSpec spec, ClusterState state, HostAnswers<NodeHealth> found) {
+    Stream<NodeDiagnosis> read =
+        found.read().entrySet().stream()
+            .flatMap(it ->
+                spec
+                    .host(it.getKey())
+                    .flatMap(host -> state.node(host.nodeName()))
+                    .flatMap(node -> of(it.getKey(), node, it.getValue()))
+                    .stream());
+    Stream<NodeDiagnosis> newKey =
+        found.unread().entrySet().stream()
+            .filter(it -> it.getValue().code() == Code.SSH_HOST_KEY_CHANGED)
+            .map(it ->
+                new NodeDiagnosis(
+                    it.getKey(),
+                    "its SSH host key has changed: it was reinstalled, or another machine has its address",
+                    it.getValue().next(),
+                    false));
+    return Stream.concat(read, newKey).toList();
+  }
+
+  /// The first fault in the order in which one causes the next: disk, runtime, kubelet.
+  static Optional<NodeDiagnosis> of(String host, Node node, NodeHealth health) {
+    if (!health.configured()) {
+      return Optional.of(blank(host, node, health));
+    }
+    if (health.fullDisk().isPresent()) {
+      String mount = Shell.word(health.fullDisk().get());
+      return fault(
+          host,
+          "the file system " + mount + " is full",
+          Next.on(host, "df -hi " + mount + "; du -xh -d 3 " + mount + " | sort -h | tail")
+              .as("shows what to delete"));
+    }
+    return Optional.of(health.containerd())
+        .filter(_ -> node.containerRuntime().startsWith("containerd"))
+        .flatMap(unit -> ofUnit(host, unit))
+        .or(() ->
+            health
+                .missingBinary()
+                .flatMap(path ->
+                    fault(
+                        host,
+                        "the kubelet binary " + path + " is missing",
+                        Next.words(
+                            "copy " + path + " from a node that runs " + node.kubeletVersion()))))
+        .or(() -> ofUnit(host, health.kubelet()));
+  }
+
+  /// Only a host that has the node's own address is taken for that node.
+  private static NodeDiagnosis blank(String host, Node node, NodeHealth health) {
+    Set<String> addresses =
+        health.addresses().stream().map(Addresses::canonical).collect(Collectors.toSet());
+    return node.internalIp().map(Addresses::canonical).filter(addresses::contains).isPresent()
+        ? new NodeDiagnosis(
+            host,
+            "the host has no Kubernetes configuration: it was reinstalled or reset",
+            Next.kubegraft("replace %1$s %1$s --offline".formatted(Shell.word(host)))
+                .as("deletes the old Node, and joins the host again"),
+            true)
+        : new NodeDiagnosis(
+            host,
+            "the machine at its SSH address has no Kubernetes configuration, and does not have the node's address "
+                + node.internalIp().orElse("(none)"),
+            Next.edit("the inventory", "check ansible_host of " + host),
+            false);
+  }
+
+  private static Optional<NodeDiagnosis> ofUnit(String host, NodeHealth.Unit unit) {
+    String name = unit.name();
+    return switch (unit.state()) {
+      case "missing" ->
+          fault(
+              host,
+              "the unit " + name + ".service is missing",
+              Next.words("copy the unit from another node"));
+      case "inactive" ->
+          fault(host, name + " is stopped", Next.on(host, "systemctl enable --now " + name));
+      case "failed", "activating" ->
+          fault(
+              host,
+              name + " fails at startup" + unit.lastError().map(it -> ": " + it).orElse(""),
+              Next.on(host, "journalctl -u " + name + " -n 50 --no-pager")
+                  .then(Next.on(host, "systemctl restart " + name).as("after you fix that")));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<NodeDiagnosis> fault(String host, String cause, Next next) {
+    return Optional.of(new NodeDiagnosis(host, cause, next, false));
+  }
+
+  /// The inventory asks for a node on a blank host, so such a plan is never "no changes".
+  public static Plan addTo(Plan plan, List<NodeDiagnosis> diagnoses) {
+    Plan result = plan;
+    for (NodeDiagnosis it : diagnoses) {
+      if (it.reinstalled()) {
+        result = result.with(new LeftOut(it.host(), Code.NODE_REINSTALLED, it.cause(), it.next()));
+      } else if (plan.steps().stream().noneMatch(step -> step.host().equals(it.host()))) {
+        result = result.with(new Note(it.host() + ": " + it.cause(), List.of(), it.next()));
+      }
+    }
+    return result;
+  }
+}
