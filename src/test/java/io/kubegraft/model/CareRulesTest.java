@@ -1,5 +1,6 @@
 package io.kubegraft.model;
 
+
 import static io.kubegraft.plan.Plans.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -348,13 +349,14 @@ class CareRulesTest {
             "pods/a/cache-0",
             "statefulsets/a/db",
             "deployments/a/web",
+            "pods/a/mail-x 9",
             "jobs/a/mail");
     care.pods.put(
         "w-0",
         new HostPods(
             Map.of("1-1", "a/db-0", "2-2", "a/web-5d-new", "3-3", "a/cache-0", "4-4", "a/mail-x"),
             true));
-    care.pods.put("w-1", new HostPods(Map.of(), false));
+    care.pods.put("w-1", new HostPods(Map.of("5-5", "a/deleted-before-the-backup"), false));
 
     Plan plan = restore();
 

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.backup;
 
+
 import io.kubegraft.cluster.backup.StoredKeys;
 import io.kubegraft.cluster.host.HostPods;
 import io.kubegraft.cluster.rolling.PodInfo;
@@ -42,8 +43,11 @@ record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostP
             .flatMap(kind -> keys.names(kind).stream())
             .collect(Collectors.toSet());
     Set<String> unchanged = unchanged();
+    // A host lists a deleted pod until the kubelet has removed its logs.
+    Optional<Set<String>> existing = now.map(it -> Set.copyOf(it.names("pods")));
     return running.read().values().stream()
         .flatMap(pods -> pods.names().values().stream())
+        .filter(pod -> existing.map(names -> names.contains(pod)).orElse(true))
         .filter(pod ->
             !unchanged.contains(pod) && !jobs.contains(PodInfo.possibleWorkloads(pod).getFirst()))
         .map(pod ->
