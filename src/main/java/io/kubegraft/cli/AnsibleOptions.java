@@ -1,6 +1,5 @@
 package io.kubegraft.cli;
 
-
 import io.kubegraft.inventory.AnsibleConfig.Setting;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.InputException;
@@ -70,7 +69,10 @@ final class AnsibleOptions {
               ": plan lists every step before anything runs",
               Next.kubegraft("plan" + inventory));
       case "--list-hosts", "--syntax-check" ->
-          no(option, ": plan checks the inventory, and names the hosts that would change", Next.kubegraft("plan" + inventory));
+          no(
+              option,
+              ": plan checks the inventory, and names the hosts that would change",
+              Next.kubegraft("plan" + inventory));
       case "--ssh-common-args" -> variable(option, Setting.SSH_COMMON_ARGS, "'ARGS'");
       case "--ssh-extra-args" -> variable(option, Setting.SSH_EXTRA_ARGS, "'ARGS'");
       case "--become-password-file", "--become-pass-file" ->

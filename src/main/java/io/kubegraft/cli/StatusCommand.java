@@ -1,7 +1,5 @@
 package io.kubegraft.cli;
 
-import java.time.Duration;
-
 import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.cli.option.OutputOptions;
 import io.kubegraft.cli.option.ShownInventory;
@@ -24,6 +22,7 @@ import io.kubegraft.view.cluster.StatusJson;
 import io.kubegraft.view.cluster.StatusText;
 import io.kubegraft.view.run.Views;
 import io.kubegraft.view.text.Terminal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +110,9 @@ final class StatusCommand implements Callable<Integer>, InventoryCommand {
     List<String> hosts =
         NodeDiagnosis.candidates(session.spec(), state).stream().limit(session.forks()).toList();
     return NodeDiagnosis.all(
-        session.spec(), state, NodeHealthProbe.survey(session.fleet(), hosts, session.forks(), Duration.ofMillis(2500)));
+        session.spec(),
+        state,
+        NodeHealthProbe.survey(session.fleet(), hosts, session.forks(), Duration.ofMillis(2500)));
   }
 
   /// Every host of the inventory that has a role, if it is asked for.

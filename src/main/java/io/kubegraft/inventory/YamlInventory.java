@@ -1,6 +1,5 @@
 package io.kubegraft.inventory;
 
-
 import io.kubegraft.problem.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package io.kubegraft.remote;
 
-
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,7 @@
 package io.kubegraft.session;
 
-
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
-import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.etcd.OutageAdvice;
 import io.kubegraft.problem.Problem;

@@ -1,7 +1,5 @@
 package io.kubegraft.session;
 
-import io.kubegraft.observe.host.CorruptionProbe;
-
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.join.DonorFiles;
@@ -16,6 +14,7 @@ import io.kubegraft.observe.OutageException;
 import io.kubegraft.observe.Timeouts;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.host.CertificateProbe;
+import io.kubegraft.observe.host.CorruptionProbe;
 import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.SshFleet;

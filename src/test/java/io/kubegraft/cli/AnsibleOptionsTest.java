@@ -1,6 +1,5 @@
 package io.kubegraft.cli;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.session.ExitCode;
@@ -48,7 +47,6 @@ class AnsibleOptionsTest {
         "certs renew",
         "defrag",
         "recover",
-        
         "verify"
       })
   void noOptionIsUnknown(String command) {
@@ -69,7 +67,9 @@ class AnsibleOptionsTest {
 
     Cli ran =
         Cli.run(
-            ("apply --become --become-user=root --flush-cache -c ssh --inventory-file " + inventory + " -vvv")
+            ("apply --become --become-user=root --flush-cache -c ssh --inventory-file "
+                    + inventory
+                    + " -vvv")
                 .split(" "));
 
     assertThat(ran.complaint()).as("it got as far as the inventory").contains("hosts.ini:1");

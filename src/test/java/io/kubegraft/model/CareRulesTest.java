@@ -1,6 +1,5 @@
 package io.kubegraft.model;
 
-
 import static io.kubegraft.plan.Plans.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 

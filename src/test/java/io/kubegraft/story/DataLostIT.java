@@ -1,6 +1,5 @@
 package io.kubegraft.story;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -68,7 +67,8 @@ class DataLostIT {
         "systemctl stop etcd; LC_ALL=C sed -i s/salvage-me/salvage-it/ /var/lib/etcd/member/wal/*.wal;"
             + " systemctl start etcd || true");
 
-    LocalProgram.Ended refused = kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory);
+    LocalProgram.Ended refused =
+        kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory);
     assertThat(refused.exit()).as("%s", refused).isEqualTo(4);
     lab.follow(refused, "etcd-salvaged.db");
     kubegraft.run("recover", "--confirm", "k8s-node1", "-i", inventory).mustBeOk();

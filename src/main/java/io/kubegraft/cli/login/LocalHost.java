@@ -1,18 +1,15 @@
 package io.kubegraft.cli.login;
 
-import java.nio.file.Path;
-import java.io.IOException;
-import java.nio.file.Files;
-
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.LoginVariable;
 import io.kubegraft.plan.host.Addresses;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.NetworkInterface;
-import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Makes sure that a host with `ansible_connection=local` is this machine. Otherwise an inventory

@@ -1,6 +1,5 @@
 package io.kubegraft.cli.login;
 
-
 import io.kubegraft.inventory.AnsibleConfig;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryException;

@@ -1,13 +1,13 @@
 package io.kubegraft.observe.host;
 
-import java.util.Map;
+import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.remote.Fleet;
-import java.util.TreeMap;
-import java.util.List;
-import java.util.Optional;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
-import io.kubegraft.cluster.value.Reported;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// Finds the etcd members that can't start because their files are corrupt.
 public final class CorruptionProbe {

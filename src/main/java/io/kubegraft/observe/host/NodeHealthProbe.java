@@ -1,6 +1,5 @@
 package io.kubegraft.observe.host;
 
-
 import io.kubegraft.cluster.node.NodeHealth;
 import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.cluster.value.Reported;
@@ -18,7 +17,8 @@ public final class NodeHealthProbe {
   private NodeHealthProbe() {}
 
   /// @param timeout for each host, including its login
-  public static HostAnswers<NodeHealth> survey(Fleet fleet, List<String> hosts, int forks, Duration timeout) {
+  public static HostAnswers<NodeHealth> survey(
+      Fleet fleet, List<String> hosts, int forks, Duration timeout) {
     Script script = Script.of("diagnose the node", "observe/host/node-health.sh");
     return Answered.of(fleet, hosts, forks, host -> parse(host.must(script, timeout)));
   }

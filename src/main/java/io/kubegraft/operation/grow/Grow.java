@@ -1,7 +1,5 @@
 package io.kubegraft.operation.grow;
 
-import java.time.Duration;
-
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.inventory.ClusterSpec;
@@ -10,12 +8,13 @@ import io.kubegraft.observe.host.NodeHealthProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.certificates.ReturningNodes;
 import io.kubegraft.plan.grow.GrowthFindings;
-import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.grow.NodeDiagnosis;
+import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,7 +51,8 @@ public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
                 NodeDiagnosis.candidates(session.spec(), found.state()).stream()
                     .filter(read::contains)
                     .toList(),
- session.forks(), Duration.ofSeconds(30))));
+                session.forks(),
+                Duration.ofSeconds(30))));
   }
 
   /// For a cluster as it will be when other steps are done.

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.backup;
 
-
 import io.kubegraft.cluster.backup.StoredKeys;
 import io.kubegraft.cluster.host.HostPods;
 import io.kubegraft.cluster.rolling.PodInfo;

@@ -1,11 +1,9 @@
 package io.kubegraft.plan.etcd;
 
-
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.cluster.certificates.CertificateUse;
 import io.kubegraft.cluster.etcd.EtcdMember;
-import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.EtcdHosts;

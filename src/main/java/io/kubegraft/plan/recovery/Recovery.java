@@ -1,6 +1,5 @@
 package io.kubegraft.plan.recovery;
 
-
 import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.cluster.etcd.EtcdRemains;

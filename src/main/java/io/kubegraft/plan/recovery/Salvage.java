@@ -1,13 +1,13 @@
 package io.kubegraft.plan.recovery;
 
-import io.kubegraft.problem.Next;
-import java.util.Comparator;
-import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.cluster.etcd.EtcdRemains;
-import java.util.Optional;
-import io.kubegraft.problem.Shell;
-import io.kubegraft.problem.Code;
+import io.kubegraft.cluster.etcd.EtcdSurvey;
 import io.kubegraft.plan.step.Refusal;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
+import java.util.Comparator;
+import java.util.Optional;
 
 /// A member that can't start often has a corrupt write-ahead log and an intact database. Restoring
 /// an older snapshot would then lose writes that can be kept.
@@ -19,7 +19,8 @@ final class Salvage {
   /// @param snapshot the revision of the snapshot that would be restored; 0 for none
   static Optional<Refusal> of(EtcdSurvey survey, long snapshot) {
     return survey.read().entrySet().stream()
-        .filter(host -> host.getValue().member().isPresent() && revision(host.getValue()) > snapshot)
+        .filter(
+            host -> host.getValue().member().isPresent() && revision(host.getValue()) > snapshot)
         .max(Comparator.comparing(host -> revision(host.getValue())))
         .map(host -> refusal(host.getKey(), host.getValue()));
   }

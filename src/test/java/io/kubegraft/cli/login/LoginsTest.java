@@ -1,7 +1,5 @@
 package io.kubegraft.cli.login;
 
-import java.util.Set;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,7 +165,8 @@ class LoginsTest {
     Set<String> addresses = Set.of("127.0.0.1");
 
     LocalHost.require(inventory, "n1", new LocalHost.Machine("N1.example.org", addresses));
-    assertThatThrownBy(() -> LocalHost.require(inventory, "n1", new LocalHost.Machine("n2", addresses)))
+    assertThatThrownBy(
+            () -> LocalHost.require(inventory, "n1", new LocalHost.Machine("n2", addresses)))
         .hasMessageContaining("this machine is named n2");
   }
 

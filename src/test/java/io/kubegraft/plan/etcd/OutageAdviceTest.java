@@ -1,12 +1,10 @@
 package io.kubegraft.plan.etcd;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.Outage;
 import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.cluster.etcd.EtcdState;
-import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.value.Health;
 import io.kubegraft.plan.Specs;
 import io.kubegraft.problem.Next;

@@ -1,6 +1,5 @@
 package io.kubegraft.plan.recovery;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.etcd.EtcdRemains;
