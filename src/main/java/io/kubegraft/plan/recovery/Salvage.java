@@ -21,7 +21,7 @@ final class Salvage {
     return survey.read().entrySet().stream()
         .filter(
             host -> host.getValue().member().isPresent() && revision(host.getValue()) > snapshot)
-        .max(Comparator.comparing(host -> revision(host.getValue())))
+        .max(Comparator.comparingLong(host -> revision(host.getValue())))
         .map(host -> refusal(host.getKey(), host.getValue()));
   }
 
