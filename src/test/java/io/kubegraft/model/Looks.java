@@ -427,7 +427,8 @@ final class Looks {
                                   host.etcdRuns,
                                   leads,
                                   false,
-                                  false))
+                                  false,
+                                  Optional.empty()))
                           .filter(_ -> host.etcdData),
                       Optional.empty(),
                       List.of()))

@@ -71,20 +71,7 @@ public record EtcdRemains(
       boolean leads,
       boolean learner,
       boolean blank,
-      Optional<String> corruption) {
-    /// Data that is not known to be corrupt.
-    public Data(
-        long bytes,
-        long room,
-        Optional<Long> revision,
-        long index,
-        boolean answers,
-        boolean leads,
-        boolean learner,
-        boolean blank) {
-      this(bytes, room, revision, index, answers, leads, learner, blank, Optional.empty());
-    }
-  }
+      Optional<String> corruption) {}
 
   /// @param folder that has the folder `member`
   /// @param written when it was last written to: `2026-12-17 18:00:05 UTC`, by the host's clock

@@ -103,7 +103,8 @@ class RecoveryTest {
         read(
             2,
             Optional.of(
-                new EtcdRemains.Data(1, 9, Optional.of(21L), 9, true, true, false, false))));
+                new EtcdRemains.Data(
+                    1, 9, Optional.of(21L), 9, true, true, false, false, Optional.empty()))));
     hosts.put("k8s-node3", OFF);
 
     assertRefused(Code.RECOVERY, "etcd has quorum");
@@ -150,7 +151,8 @@ class RecoveryTest {
             "u2",
             five,
             Optional.of(
-                new EtcdRemains.Data(1, 9, Optional.empty(), 0, false, false, false, false))));
+                new EtcdRemains.Data(
+                    1, 9, Optional.empty(), 0, false, false, false, false, Optional.empty()))));
     hosts.put("k8s-node3", OFF);
 
     assertRefused(Code.RECOVERY, "k8s-node2 can't report its revision");
@@ -199,7 +201,8 @@ class RecoveryTest {
         read(
             2,
             Optional.of(
-                new EtcdRemains.Data(1, 9, Optional.of(21L), 9, true, false, true, false))));
+                new EtcdRemains.Data(
+                    1, 9, Optional.of(21L), 9, true, false, true, false, Optional.empty()))));
     hosts.put("k8s-node3", OFF);
 
     assertRefused(Code.RECOVERY, "is a learner");
@@ -222,7 +225,9 @@ class RecoveryTest {
         read(
             "u2",
             List.of("b=u2"),
-            Optional.of(new EtcdRemains.Data(1, 9, Optional.of(1L), 9, true, true, false, true))));
+            Optional.of(
+                new EtcdRemains.Data(
+                    1, 9, Optional.of(1L), 9, true, true, false, true, Optional.empty()))));
     hosts.put("k8s-node3", read(3, Optional.empty(), snapshot("b.db", 31)));
 
     assertRefused(Code.RECOVERY, "etcd on k8s-node2 is running, but it is empty");
@@ -272,7 +277,8 @@ class RecoveryTest {
         read(
             2,
             Optional.of(
-                new EtcdRemains.Data(9, 9, Optional.of(21L), 9, true, false, false, false))));
+                new EtcdRemains.Data(
+                    9, 9, Optional.of(21L), 9, true, false, false, false, Optional.empty()))));
     hosts.put("k8s-node3", OFF);
 
     assertRefused(Code.RECOVERY, "no space for a copy of /var/lib/etcd");
@@ -309,7 +315,7 @@ class RecoveryTest {
   @Test
   void aRunThatWasCutWhenEtcdWasAloneHasOnlyTheApiServersLeft() {
     EtcdRemains.Data leading =
-        new EtcdRemains.Data(1, 9, Optional.of(21L), 9, true, true, false, false);
+        new EtcdRemains.Data(1, 9, Optional.of(21L), 9, true, true, false, false, Optional.empty());
     hosts.put("k8s-node1", OFF);
     hosts.put("k8s-node2", read("u2", List.of("b=u2"), Optional.of(leading)));
     hosts.put("k8s-node3", OFF);
@@ -353,7 +359,8 @@ class RecoveryTest {
 
   private static Optional<EtcdRemains.Data> data(long revision) {
     return Optional.of(
-        new EtcdRemains.Data(1, 9, Optional.of(revision), 9, true, false, false, false));
+        new EtcdRemains.Data(
+            1, 9, Optional.of(revision), 9, true, false, false, false, Optional.empty()));
   }
 
   private static EtcdRemains.Snapshot snapshot(String path, long revision) {
