@@ -4,7 +4,7 @@
 # leaves its hosts.
 
 ERA_DEFAULT=1.35
-ERAS=(1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 1.38)
+ERAS=(1.26 1.27 1.28 1.29 1.30 1.31 1.32 1.33 1.34 1.35 1.36 1.37 1.38)
 
 # era_set ERA: says what a cluster of that era is made of.
 #   ERA_GROUPS  folders of lab/programs
@@ -13,7 +13,11 @@ era_set() {
   ERA=$1 ERA_TREES=(host) ERA_REGISTRY=registry.k8s.io ERA_PAUSE=3.10.1 ERA_NGINX=1.28.2-alpine ERA_KUBELET=''
   local etcd=etcd-3.6 containerd=containerd-2.2 coredns=coredns-1.12
   case $ERA in
-    1.30)
+    1.26)
+      etcd=etcd-3.5.6 containerd=containerd-1.7 ERA_PAUSE=3.9 ERA_NGINX=1.23.2-alpine
+      ERA_TREES+=(host-containerd-1.7 host-kubeadm-v1beta3 host-2023)
+      ;;
+    1.27 | 1.28 | 1.29 | 1.30)
       etcd=etcd-3.5 containerd=containerd-1.7 ERA_PAUSE=3.9
       ERA_TREES+=(host-containerd-1.7 host-kubeadm-v1beta3)
       ;;

@@ -71,6 +71,23 @@ host_cluster_files() {
   fi
   chmod 0640 "$upper/etc/containerd/config.toml"
   host_files_of_today "$@"
+  [[ " ${ERA_TREES[*]} " != *' host-2023 '* ]] || host_files_of_2023 "$@"
+}
+
+# What the Kubespray of June 2023 did differently, apart from the templates in files/host-2023.
+host_files_of_2023() {
+  local upper=$1 role=$3 other
+  sed -i '/^containerRuntimeEndpoint/d; /^maxParallelImagePulls/d; /^kubeReserved:/,/^resolvConf/{/^resolvConf/!d}' \
+    "$upper/etc/kubernetes/kubelet-config.yaml"
+  {
+    echo '# Ansible inventory hosts BEGIN'
+    for other in "${LAB_CLUSTER[@]}"; do echo "$(host_address "$other") $other.cluster.local $other"; done
+    echo '# Ansible inventory hosts END'
+  } >>"$upper/etc/hosts"
+  [ "$role" = control-plane ] || return 0
+  sed -i 's|^  taints:$|&\n  - effect: NoSchedule\n    key: node-role.kubernetes.io/master|; /imagePullPolicy/d' \
+    "$upper/etc/kubernetes/kubeadm-config.yaml"
+  sed -i 's|k8s.io/v1$|k8s.io/v1beta3|' "$upper/etc/kubernetes/kubescheduler-config.yaml"
 }
 
 # Kubespray writes settings to /etc/sysctl.d/99-sysctl.conf, which leads to /etc/sysctl.conf where there is one (Debian 12).
