@@ -1,7 +1,6 @@
 package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.cluster.controlplane.ApiServer;
-import io.kubegraft.graft.join.JoinConfig;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -9,7 +8,6 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.ServedCertificate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.call.Certificates;
-import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.problem.Code;
@@ -22,14 +20,11 @@ import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.Yaml;
 
 /// Brings a running API server up to date: the names in its certificate, and `--etcd-servers`.
 ///
@@ -207,30 +202,7 @@ public final class ApiServerUpdate implements Work {
     cluster.addSans(names);
     cluster.setCertificatesDir(FOLDER);
 
-    Map<String, Object> endpoint = new LinkedHashMap<>();
-    endpoint.put("advertiseAddress", manifest.required("advertise-address"));
-    endpoint.put("bindPort", manifest.port());
-    Map<String, Object> registration = new LinkedHashMap<>();
-    registration.put("name", action.nodeName());
-    criSocket().ifPresent(socket -> registration.put("criSocket", socket));
-    Map<String, Object> init = new LinkedHashMap<>();
-    init.put("apiVersion", cluster.apiVersion().orElseThrow(ApiServerUpdate::withoutVersion));
-    init.put("kind", "InitConfiguration");
-    init.put("localAPIEndpoint", endpoint);
-    init.put("nodeRegistration", registration);
-    return new Yaml().dump(init) + "---\n" + cluster.text();
-  }
-
-  private static StepException withoutVersion() {
-    return new StepException(
-        Code.API_SERVER_UPDATE,
-        "the ClusterConfiguration in ConfigMap kube-system/kubeadm-config has no apiVersion",
-        Next.kubectl("-n kube-system get configmap kubeadm-config -o yaml"));
-  }
-
-  /// Without it kubeadm looks for one, and refuses where there are two.
-  private Optional<String> criSocket() {
-    return ControlPlaneProbe.read(host).joinConfig().flatMap(JoinConfig::criSocket);
+    return InitConfig.of(host, action.nodeName(), cluster, Optional.empty());
   }
 
   private void awaitServed(ApiServerManifest manifest, Progress progress) {
