@@ -112,7 +112,7 @@ final class Lab {
   /// Another Kubernetes, for an upgrade; the first time it is built.
   void release(String minor, Path folder) {
     LocalProgram.start(
-            List.of(PROGRAM, "release", minor, folder.toString()), source(minor.equals(PREBUILT)))
+            List.of(PROGRAM, "release", minor, folder.toString()), source(isPrebuilt(minor)))
         .await(BUILD)
         .mustBeOk();
   }
@@ -222,12 +222,17 @@ final class Lab {
     List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
     up.addAll(options);
     LocalProgram.Ended ended =
-        LocalProgram.start(up, source(options.contains(PREBUILT))).await(BUILD);
+        LocalProgram.start(up, source(options.stream().anyMatch(Lab::isPrebuilt))).await(BUILD);
     started = Optional.of(options);
     stale = ended.exit() != 0;
     used.clear();
     off.clear();
     return ended;
+  }
+
+  /// Whether the era uses a distribution's binaries, as far as there are any.
+  private static boolean isPrebuilt(String era) {
+    return era.equals(PREBUILT) || era.matches("1\\.(2[6-9]|30)");
   }
 
   /// Neither source contacts the official release sites.

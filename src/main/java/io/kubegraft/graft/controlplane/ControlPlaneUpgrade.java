@@ -24,6 +24,7 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.plan.upgrade.KubeadmFlags;
+import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
@@ -48,7 +49,8 @@ import java.util.stream.Stream;
 ///    kube-proxy, which would replace the cluster's own, and its etcd, which has steps of its own.
 ///    The pods keep the proxy variables that they have ({@link PodProxies}), and the kubelet its
 ///    settings ({@link KeptKubeletConfig}). A phase that would undo somebody's change of a role or
-///    binding is left out, too.
+///    binding is left out, too. Before 1.31, kubeadm can't leave anything out ({@link
+///    ManifestUpgrade}).
 /// 3. After the last control plane kube-proxy gets the new image ({@link KubeProxyUpgrade}).
 /// 4. Done is: the cluster shows all of them at the new version, and every API server is ready.
 ///
@@ -132,12 +134,17 @@ public final class ControlPlaneUpgrade implements Work {
     if (action.stacked()) {
       pinEtcd();
     }
-    progress.at("kubeadm upgrade");
-    StaticPod server = new StaticPod(host, StaticPod.API_SERVER);
-    int port = new ApiServerManifest(host.name(), server.manifest(Code.UPGRADE).text()).port();
     Thread showing = Thread.ofVirtual().start(this::show);
     try {
-      server.whileChangedBy(this::upgrade, port, KUBEADM_LIMIT);
+      if (minor().compareTo(UpgradePath.BORROWS_KUBEADM) < 0) {
+        new ManifestUpgrade(api, planes, host, action).run(progress);
+        configure(action.version());
+      } else {
+        progress.at("kubeadm upgrade");
+        StaticPod server = new StaticPod(host, StaticPod.API_SERVER);
+        int port = new ApiServerManifest(host.name(), server.manifest(Code.UPGRADE).text()).port();
+        server.whileChangedBy(this::upgrade, port, KUBEADM_LIMIT);
+      }
     } finally {
       showing.interrupt();
     }

@@ -133,20 +133,29 @@ public final class KubeadmPermissions {
 
   /// Creates {@link #TO_KUBELETS}, unless it is there.
   public void letApiServersAskKubelets() {
+    bind(TO_KUBELETS, "system:kubelet-api-admin", "User", API_SERVER);
+  }
+
+  /// Creates the binding that `kubeadm upgrade apply` adds in 1.29.
+  public void bindClusterAdmins() {
+    bind("kubeadm:cluster-admins", "cluster-admin", "Group", "kubeadm:cluster-admins");
+  }
+
+  private void bind(String name, String role, String kind, String subject) {
     writes.to(
-        "ClusterRoleBinding " + TO_KUBELETS,
-        Next.kubectl("get clusterrolebinding " + TO_KUBELETS),
+        "ClusterRoleBinding " + name,
+        Next.kubectl("get clusterrolebinding " + name),
         () -> {
           var bindings = once.rbac().clusterRoleBindings();
-          if (bindings.withName(TO_KUBELETS).get() == null) {
+          if (bindings.withName(name).get() == null) {
             bindings
                 .resource(
                     new ClusterRoleBindingBuilder()
                         .withNewMetadata()
-                        .withName(TO_KUBELETS)
+                        .withName(name)
                         .endMetadata()
-                        .withNewRoleRef(GROUP, "ClusterRole", "system:kubelet-api-admin")
-                        .addNewSubject(GROUP, "User", API_SERVER, null)
+                        .withNewRoleRef(GROUP, "ClusterRole", role)
+                        .addNewSubject(GROUP, kind, subject, null)
                         .build())
                 .create();
           }

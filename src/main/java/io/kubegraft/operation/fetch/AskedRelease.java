@@ -1,5 +1,6 @@
 package io.kubegraft.operation.fetch;
 
+import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.ReleaseSite;
@@ -10,7 +11,7 @@ import java.util.function.Function;
 
 /// A release as it is typed: `1.37` stands for the newest 1.37.
 public sealed interface AskedRelease {
-  Minor OLDEST = new Minor(1, 30);
+  Minor OLDEST = UpgradePath.OLDEST;
 
   Minor minor();
 

@@ -30,10 +30,11 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
 
   /// @param tested by its own minor version, the newest Kubernetes that its makers test it with
   private record Network(String name, Pattern image, TreeMap<Minor, Minor> tested) {
-    Network(String name, String image, String... pairs) {
+    Network(String name, String image, String pairs) {
       this(name, Pattern.compile(".*" + image + ":v(\\d+\\.\\d+)\\..*"), new TreeMap<>());
-      for (int i = 0; i < pairs.length; i += 2) {
-        tested.put(Minor.parse(pairs[i]).orElseThrow(), Minor.parse(pairs[i + 1]).orElseThrow());
+      for (String pair : pairs.split(" ", -1)) {
+        String[] versions = pair.split("=", -1);
+        tested.put(Minor.parse(versions[0]).orElseThrow(), Minor.parse(versions[1]).orElseThrow());
       }
     }
   }
@@ -44,15 +45,11 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
           new Network(
               "Calico",
               "calico/node",
-              "3.29",
-              "1.32",
-              "3.30",
-              "1.35",
-              "3.31",
-              "1.35",
-              "3.32",
-              "1.36"),
-          new Network("Cilium", "cilium/cilium", "1.15", "1.29", "1.18", "1.33"));
+              "3.23=1.23 3.24=1.25 3.25=1.26 3.26=1.27 3.27=1.29 3.28=1.30 3.29=1.32 3.30=1.35 3.31=1.35 3.32=1.36"),
+          new Network(
+              "Cilium",
+              "cilium/cilium",
+              "1.12=1.24 1.13=1.26 1.14=1.27 1.15=1.29 1.16=1.30 1.17=1.32 1.18=1.33"));
 
   public List<Note> notes() {
     return Stream.of(network(), storage(), kernels(), containerd(), authority())
@@ -75,7 +72,7 @@ public record Cautions(UpgradeFindings found, Minor target, Set<String> runtimes
         return Optional.ofNullable(network.tested().ceilingEntry(runs.get()))
             .filter(known -> known.getValue().compareTo(target) < 0)
             .map(known ->
-                "%s, and upstream tests it with no Kubernetes newer than %s: upgrade it first"
+                "%s, and upstream tests it with no Kubernetes newer than %s: upgrade it first, or stop at %2$s"
                     .formatted(stays, known.getValue()))
             .or(() ->
                 network.tested().containsKey(runs.get())

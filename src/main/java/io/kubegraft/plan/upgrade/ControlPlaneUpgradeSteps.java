@@ -47,8 +47,11 @@ record ControlPlaneUpgradeSteps(
                       !EtcdHosts.isExternal(state)),
                   new Restarts(Restarts.API_SERVER, host.name()),
                   why(
-                      all.size(),
-                      host.equals(changed.getLast()) && versions.changesKubeProxy(version)),
+                          all.size(),
+                          host.equals(changed.getLast()) && versions.changesKubeProxy(version))
+                      + (version.minor().compareTo(UpgradePath.BORROWS_KUBEADM) < 0
+                          ? "; a beta scheduler configuration is converted to v1"
+                          : ""),
                   last));
     }
     return last;

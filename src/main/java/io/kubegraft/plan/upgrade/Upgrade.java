@@ -87,7 +87,7 @@ public final class Upgrade {
     Version server = versions.oldestServer();
     List<Minor> needed =
         UpgradePath.needed(server, versions.oldestKubelet(names(known)), wanted.to().minor());
-    Optional<Refusal> impossible = limits.backwards().or(() -> limits.tooOld(needed.getFirst()));
+    Optional<Refusal> impossible = limits.backwards().or(limits::tooOld);
     if (impossible.isPresent()) {
       return refused(List.of(impossible.get()), List.of(), Optional.empty());
     }

@@ -50,19 +50,20 @@ record UpgradeLimits(
         : Optional.empty();
   }
 
-  /// @param first minor version on the way
-  Optional<Refusal> tooOld(Minor first) {
-    return first.compareTo(UpgradePath.FIRST) >= 0
+  Optional<Refusal> tooOld() {
+    return versions.oldestServer().minor().compareTo(UpgradePath.OLDEST) >= 0
         ? Optional.empty()
         : Optional.of(
             new Refusal(
                 Code.NOT_SUPPORTED,
-                "kubegraft upgrades to "
-                    + UpgradePath.FIRST
-                    + " and newer, and the cluster runs "
+                "kubegraft upgrades clusters from "
+                    + UpgradePath.OLDEST
+                    + " on, and this one runs "
                     + versions.oldestServer(),
                 Next.words(
-                    "upgrade all nodes to 1.30 with Kubespray first, then use --to 1.31 or newer")));
+                    "upgrade all nodes to "
+                        + UpgradePath.OLDEST
+                        + " with Kubespray or kubeadm first")));
   }
 
   /// Control planes go first, and together.

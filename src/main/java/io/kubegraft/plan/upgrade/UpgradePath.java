@@ -16,9 +16,12 @@ public final class UpgradePath {
   /// The oldest kubeadm that can leave a cluster's own CoreDNS as it is.
   public static final Minor FIRST_KUBEADM = new Minor(1, 32);
 
-  /// The oldest version that a cluster is upgraded to: a kubeadm also serves the one before its
-  /// own.
-  public static final Minor FIRST = new Minor(1, 31);
+  /// The version that is installed by the kubeadm after it: a kubeadm also serves the one before
+  /// its own. Older versions are installed without `kubeadm upgrade`.
+  public static final Minor BORROWS_KUBEADM = new Minor(1, 31);
+
+  /// The oldest version that a cluster may run to be upgraded.
+  public static final Minor OLDEST = new Minor(1, 26);
 
   /// From this minor version on a kubelet ends on cgroup version 1, unless it is told not to.
   public static final Minor ENDS_ON_CGROUP_1 = new Minor(1, 35);
@@ -30,7 +33,7 @@ public final class UpgradePath {
 
   /// Whose kubeadm brings control planes to a version.
   public static Minor kubeadm(Minor version) {
-    return version.equals(FIRST) ? FIRST_KUBEADM : version;
+    return version.equals(BORROWS_KUBEADM) ? FIRST_KUBEADM : version;
   }
 
   /// One step of the way.
