@@ -3,6 +3,7 @@ package io.kubegraft.cluster;
 import io.kubegraft.cluster.controlplane.EndpointUse;
 import io.kubegraft.cluster.node.NodeSetup;
 import io.kubegraft.cluster.node.PodNetwork;
+import io.kubegraft.cluster.value.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,22 +15,25 @@ import java.util.Optional;
 /// @param setups of the hosts that were asked, by inventory name
 /// @param unread why a host that was asked did not tell, by inventory name
 /// @param endpoint empty where nothing was read of it
+/// @param free what pods have not requested on each worker that is to be promoted, by node name
 public record Prerequisites(
     PodNetwork network,
     List<RefusedWrite> refused,
     List<String> falseMembers,
     Map<String, NodeSetup> setups,
     Map<String, String> unread,
-    Optional<EndpointUse> endpoint) {
+    Optional<EndpointUse> endpoint,
+    Map<String, Resources> free) {
   public static final Prerequisites NONE =
       new Prerequisites(
-          PodNetwork.UNKNOWN, List.of(), List.of(), Map.of(), Map.of(), Optional.empty());
+          PodNetwork.UNKNOWN, List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
 
   public Prerequisites {
     refused = List.copyOf(refused);
     falseMembers = List.copyOf(falseMembers);
     setups = Map.copyOf(setups);
     unread = Map.copyOf(unread);
+    free = Map.copyOf(free);
   }
 
   public Optional<NodeSetup> setup(String host) {

@@ -66,6 +66,9 @@ final class PlannedMachines {
   }
 
   private static List<Part.Kind> added(Action action) {
+    if (action instanceof ControlPlaneAction.PromoteWorker) {
+      return List.of(Part.Kind.CONTROL_PLANE);
+    }
     if (action instanceof ControlPlaneAction.JoinControlPlane join) {
       return join.taints().isEmpty()
           ? List.of(Part.Kind.CONTROL_PLANE, Part.Kind.WORKER)

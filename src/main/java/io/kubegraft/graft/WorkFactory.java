@@ -8,6 +8,7 @@ import io.kubegraft.graft.controlplane.AddressSharing;
 import io.kubegraft.graft.controlplane.ApiServerUpdate;
 import io.kubegraft.graft.controlplane.BalancerCommand;
 import io.kubegraft.graft.controlplane.ClusterInfoMap;
+import io.kubegraft.graft.controlplane.ControlPlaneDemotion;
 import io.kubegraft.graft.controlplane.ControlPlaneUpgrade;
 import io.kubegraft.graft.controlplane.ControlPlanes;
 import io.kubegraft.graft.controlplane.DnsUpgrade;
@@ -27,6 +28,8 @@ import io.kubegraft.graft.controlplane.LocalProxyStart;
 import io.kubegraft.graft.controlplane.OutdatedMark;
 import io.kubegraft.graft.controlplane.ProxyUpstreams;
 import io.kubegraft.graft.controlplane.SharedFiles;
+import io.kubegraft.graft.controlplane.WorkerMark;
+import io.kubegraft.graft.controlplane.WorkerPromotion;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.etcd.EtcdCertificates;
 import io.kubegraft.graft.etcd.EtcdFiles;
@@ -311,6 +314,8 @@ public final class WorkFactory {
       case RemovalAction.Drain drain -> new DrainNode(cluster.api(), rolling.gate(), drain);
       case RemovalAction.LeaveAddress leave -> new AddressRelease(host, leave);
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
+      case RemovalAction.Demote demote -> new ControlPlaneDemotion(cluster, host, demote);
+      case RemovalAction.MarkWorker mark -> new WorkerMark(cluster.api(), mark.nodeName());
       case RemovalAction.RemoveMember member -> new MemberRemoval(host, cluster.etcd(), member);
       case RemovalAction.CleanMember clean -> new MemberCleaning(host, cluster.etcd(), clean);
       case RemovalAction.DeleteNode delete -> new NodeDeletion(cluster.api(), host, delete);
@@ -352,18 +357,15 @@ public final class WorkFactory {
       case ControlPlaneAction.CopyShared shared ->
           new SharedFiles(fleet.host(shared.donor()), host, shared);
       case ControlPlaneAction.JoinControlPlane join ->
-          new JoinAfterCopies(
-              routes,
+          new JoinAfterCopies(routes, host, controlPlaneJoin(planes, host, join));
+      case ControlPlaneAction.PromoteWorker promotion ->
+          new WorkerPromotion(
+              cluster.api(),
+              planes,
               host,
-              new JoinControlPlaneNode(
-                  cluster.api(),
-                  planes,
-                  fleet.host(join.donor()),
-                  host,
-                  join,
-                  join.stacked()
-                      ? Optional.of(beside(StackedMember.at(join.address(), host, cluster.etcd())))
-                      : Optional.empty()));
+              promotion,
+              controlPlaneJoin(planes, host, promotion.join()),
+              address -> OwnNames.resolve(host, promotion.ownNames(), address));
       case ControlPlaneAction.UpdateApiServer server ->
           new ApiServerUpdate(cluster.api(), planes, host, server);
       case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);
@@ -377,6 +379,19 @@ public final class WorkFactory {
               share);
       case ControlPlaneAction.MarkOutdated mark -> new OutdatedMark(cluster.api(), mark);
     };
+  }
+
+  private JoinControlPlaneNode controlPlaneJoin(
+      ControlPlanes planes, Host host, ControlPlaneAction.JoinControlPlane join) {
+    return new JoinControlPlaneNode(
+        cluster.api(),
+        planes,
+        fleet.host(join.donor()),
+        host,
+        join,
+        join.stacked()
+            ? Optional.of(beside(StackedMember.at(join.address(), host, cluster.etcd())))
+            : Optional.empty());
   }
 
   private static JoiningMember beside(StackedMember member) {

@@ -1,7 +1,6 @@
 package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Handling;
@@ -111,7 +110,13 @@ public record Plan(
   /// Hosts that are taken out of the cluster, in order; those of which only the host is left to be
   /// cleaned among them, and not those that only leave etcd and stay a node.
   public List<String> leavers() {
+    List<String> demoted =
+        steps.stream()
+            .filter(step -> step.action() instanceof RemovalAction.Demote)
+            .map(Step::host)
+            .toList();
     return steps.stream()
+        .filter(step -> !demoted.contains(step.host()))
         .filter(step -> step.action() instanceof RemovalAction removal && !removal.nodeStays())
         .map(Step::host)
         .distinct()
@@ -132,7 +137,7 @@ public record Plan(
 
   private static boolean joins(Action action) {
     return action instanceof Action.Join
-        || action instanceof ControlPlaneAction.JoinControlPlane
+        || action.controlPlaneJoin().isPresent()
         || action instanceof EtcdAction.AddLearner;
   }
 

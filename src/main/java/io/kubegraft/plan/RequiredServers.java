@@ -44,6 +44,7 @@ public final class RequiredServers {
     return plan.steps().stream()
         .anyMatch(step ->
             switch (step.action()) {
+              case RemovalAction.Demote leaving -> leaving.nodeName().equals(server.node());
               case RemovalAction.DeleteNode leaving -> leaving.nodeName().equals(server.node());
               case ControlPlaneAction.UpdateApiServer update ->
                   update.nodeName().equals(server.node()) && EtcdEndpoints.isBlind(server, state);
@@ -53,10 +54,10 @@ public final class RequiredServers {
 
   private static Stream<String> joinsOrIsDead(Action action) {
     return switch (action) {
-      case ControlPlaneAction.JoinControlPlane join -> Stream.of(join.nodeName());
       case StoreAction.Rebuilt rebuilt -> rebuilt.apiServer().stream();
       case RemovalAction.ForgetNode forget -> Stream.of(forget.nodeName());
-      case Action _ -> Stream.of();
+      case Action _ ->
+          action.controlPlaneJoin().map(ControlPlaneAction.JoinControlPlane::nodeName).stream();
     };
   }
 

@@ -254,12 +254,11 @@ public enum Code {
   NODE_REINSTALLED(
       Group.JOINING,
       "A node's host was reinstalled",
-      "The Node still exists, but its host has no Kubernetes configuration. `kubegraft replace HOST HOST --offline` deletes the Node and joins the host again."),
+      "The Node still exists, but its host has no Kubernetes configuration. `kubegraft apply` deletes the Node and joins the host again, if it is the same machine and nothing depends on its data. Otherwise use `kubegraft replace HOST HOST --offline`."),
   HOST_ROLE_CHANGE(
       Group.JOINING,
-      "A live node would change its role",
-      "kubegraft does not turn a live worker into a control plane. Remove the worker "
-          + "from the cluster, then add the host again as a control plane."),
+      "A node can't change its role",
+      "`kubegraft apply` promotes a worker that kube_control_plane lists, and `kubegraft remove HOST --role control-plane` demotes it. Either command finishes an interrupted change."),
   DONOR(
       Group.JOINING,
       "There is no donor, or it can't be read",

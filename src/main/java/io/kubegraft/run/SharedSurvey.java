@@ -10,6 +10,7 @@ import io.kubegraft.observe.host.DiskProbe;
 import io.kubegraft.observe.host.NameProbe;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.problem.Code;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
@@ -34,7 +35,9 @@ public final class SharedSurvey {
                 switch (outcome) {
                   case Fleet.Outcome.Done<Derived.OnHost>(var found) -> found;
                   case Fleet.Outcome.Failed<Derived.OnHost>(var problem) ->
-                      new Derived.OnHost.NotSeen(problem.problem().what());
+                      new Derived.OnHost.NotSeen(
+                          problem.problem().what(),
+                          problem.problem().code() == Code.SSH_HOST_KEY_CHANGED);
                 }));
     return files;
   }

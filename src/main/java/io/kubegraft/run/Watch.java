@@ -6,7 +6,6 @@ import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;
 import io.kubegraft.plan.step.CertificateAction;
-import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.TrustAction;
@@ -234,9 +233,10 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
         if (done.changed()) {
           restarts(done.step()).ifPresent(Watched::restarted);
         }
-        if (done.step().action() instanceof JoinControlPlane action) {
-          join(new Server(done.step().host(), action.address(), apiPort));
-        }
+        done.step()
+            .action()
+            .controlPlaneJoin()
+            .ifPresent(action -> join(new Server(done.step().host(), action.address(), apiPort)));
       }
       case Event.StepFailed failed -> {
         restarts(failed.step()).ifPresent(Watched::restartedIfFelt);

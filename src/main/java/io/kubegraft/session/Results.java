@@ -78,7 +78,10 @@ public final class Results {
         plan.steps().stream()
             .filter(step ->
                 switch (step.action()) {
-                  case ControlPlaneAction.JoinControlPlane _ -> true;
+                  case ControlPlaneAction.JoinControlPlane _,
+                      ControlPlaneAction.PromoteWorker _,
+                      RemovalAction.Demote _ ->
+                      true;
                   case EtcdAction.Promote _ -> true;
                   case RemovalAction.RemoveMember _ -> true;
                   case RemovalAction.DeleteNode node -> node.controlPlane();

@@ -7,10 +7,12 @@ import io.kubegraft.cluster.certificates.HostCertificate;
 import io.kubegraft.cluster.certificates.HostTrust;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.model.ModelCluster.Member;
+import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.certificates.Surveys;
 import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Outdated;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
@@ -101,6 +103,7 @@ final class Effects {
           List.of(() -> {
             assertThat(host.registered).as("it is a node").isTrue();
             host.taints.remove(Grafting.TAINT);
+            host.labels.remove(RoleChange.LABEL);
           });
       case Action.Recheck _ -> List.of();
       case Action.OwnName _ -> List.of(() -> host.ownName = true);
@@ -242,6 +245,7 @@ final class Effects {
                   },
                   () -> ask(update.etcdServers()));
       case ControlPlaneAction.JoinControlPlane join -> joinAsControlPlane(join);
+      case ControlPlaneAction.PromoteWorker promotion -> promoteWorker(promotion);
     };
   }
 
@@ -297,9 +301,51 @@ final class Effects {
     return changes;
   }
 
+  private List<Runnable> promoteWorker(ControlPlaneAction.PromoteWorker promotion) {
+    List<Runnable> changes =
+        new ArrayList<>(List.of(healthGate, () -> host.labels.put(RoleChange.LABEL, "")));
+    if (!cluster.serves(host)) {
+      changes.add(
+          () -> host.kubeconfigs.put(Machine.KUBELET_CONF, "https://" + promotion.detour()));
+      changes.add(() -> host.upstreams = List.of());
+      changes.add(() -> host.manifests = true);
+      if (promotion.join().stacked()) {
+        changes.add(() -> addLearner(host.name));
+        changes.add(() -> cluster.startMember(member(), host.name));
+        changes.add(() -> {
+          if (member().learner) {
+            promote();
+          }
+        });
+      }
+      changes.add(() -> cluster.startServer(host));
+    }
+    changes.add(() -> host.kubeconfigs.put(Machine.KUBELET_CONF, ModelCluster.LOCAL));
+    changes.add(() -> host.taints.addAll(promotion.join().taints()));
+    changes.add(() -> host.labels.putAll(promotion.join().labels()));
+    return changes;
+  }
+
+  private List<Runnable> demote(RemovalAction.Demote demote) {
+    return List.of(
+        () -> host.labels.put(RoleChange.LABEL, ""),
+        () -> {
+          host.manifests = host.serverRuns = false;
+          host.upstreams = demote.proxy().map(Action.AddLocalProxy::servers).orElse(List.of());
+          host.kubeconfigs.remove(Machine.ADMIN_CONF);
+        },
+        () -> host.kubeconfigs.put(Machine.KUBELET_CONF, demote.kubeletServer()));
+  }
+
   private List<Runnable> ofRemoval(RemovalAction action) {
     return switch (action) {
       case RemovalAction.LeaveAddress _, RemovalAction.Unstage _ -> List.of(Effects::nothing);
+      case RemovalAction.Demote demote -> demote(demote);
+      case RemovalAction.MarkWorker _ ->
+          List.of(
+              () -> host.taints.clear(),
+              () -> host.labels.remove(Clusters.CONTROL_PLANE_LABEL),
+              () -> host.labels.remove(RoleChange.LABEL));
       case RemovalAction.Cordon _ -> List.of(() -> host.cordoned = true);
       case RemovalAction.Drain _ -> List.of(this::drain);
       case RemovalAction.StopControlPlane _ -> List.of(this::stop);

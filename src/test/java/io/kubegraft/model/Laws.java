@@ -6,6 +6,7 @@ import io.kubegraft.model.ModelCluster.Member;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.Disruption;
@@ -162,7 +163,11 @@ final class Laws {
                 "https://" + cluster.endpoint.orElse("")))
         .noneMatch(gone::contains);
     for (Machine host : cluster.machines(it -> it.registered)) {
-      assertThat(host.isReady() && !host.cordoned && !host.taints.contains(Grafting.TAINT))
+      assertThat(
+              host.isReady()
+                  && !host.cordoned
+                  && !host.taints.contains(Grafting.TAINT)
+                  && !host.labels.containsKey(RoleChange.LABEL))
           .as("%s is in service", host.name)
           .isTrue();
       assertThat(host.kubeconfigs.values())

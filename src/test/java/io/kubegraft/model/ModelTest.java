@@ -47,6 +47,15 @@ class ModelTest {
                 "remove",
                 Task::remove,
                 "drain forget stop etcd-remove etcd-clean apiserver kubeconfigs delete clean"),
+            operation(
+                "promote",
+                Task::promote,
+                "promote-worker take-back learner proxy apiserver verify"),
+            operation(
+                "demote",
+                Task::demote,
+                "proxy kubeadm-config demote etcd-remove etcd-clean mark-worker"),
+            operation("rejoin", Task::rejoin, "etcd-remove forget learner join verify"),
             operation("replace", Task::replace, "learner join forget stop etcd-remove delete"),
             operation(
                 "endpoint",

@@ -18,6 +18,7 @@ import io.kubegraft.operation.certificates.Rotate;
 import io.kubegraft.operation.endpoint.SetEndpoint;
 import io.kubegraft.operation.grow.Grow;
 import io.kubegraft.operation.remove.Remove;
+import io.kubegraft.operation.replace.GrowAndRejoin;
 import io.kubegraft.operation.replace.Replace;
 import io.kubegraft.operation.upgrade.UpgradeCluster;
 import io.kubegraft.plan.Plan;
@@ -29,12 +30,16 @@ import io.kubegraft.plan.certificates.RenewalRequest;
 import io.kubegraft.plan.certificates.Revival;
 import io.kubegraft.plan.certificates.RotationRequest;
 import io.kubegraft.plan.certificates.Surveys;
+import io.kubegraft.plan.grow.GrowthFindings;
+import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.recovery.Recovery;
+import io.kubegraft.plan.replace.Rejoin;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
+import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companions;
 import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Stops;
@@ -48,6 +53,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Something that an operator wants of a {@link ModelCluster}. Each operation has a method here
@@ -117,6 +123,65 @@ record Task(
         () -> cluster.machines.values().forEach(host -> hasItsRoles(cluster, host)));
   }
 
+  /// Live workers become control planes, sometimes while another worker is added.
+  static Task promote(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    List<Machine> workers = cluster.machines(host -> host.roles.contains(Role.WORKER));
+    for (Machine host : workers.subList(0, 1 + random.nextInt(workers.size()))) {
+      host.roles.add(Role.CONTROL_PLANE);
+      if (random.nextBoolean()) {
+        host.roles.remove(Role.WORKER);
+      }
+      if (!cluster.stacked && random.nextBoolean()) {
+        host.roles.add(Role.ETCD);
+      }
+    }
+    if (random.nextInt(3) == 0) {
+      cluster.add("x-new", Role.WORKER);
+    }
+    int registrations = cluster.registrations;
+    Scope scope =
+        new Scope(Optional.empty(), Optional.empty(), new Scope.Accepted(true, false, Set.of()));
+    return of(
+        cluster,
+        new Grow(scope),
+        looks -> looks.growth(scope),
+        () -> {
+          cluster.machines.values().forEach(host -> hasItsRoles(cluster, host));
+          assertThat(workers)
+              .as("they keep their Nodes")
+              .allMatch(host -> host.registeredAs <= registrations);
+        });
+  }
+
+  static Task demote(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    List<Machine> all = new ArrayList<>(cluster.machines(Machine::isControlPlane));
+    Collections.shuffle(all, random);
+    List<Machine> demoted = all.subList(0, 1 + random.nextInt(all.size()));
+    RemovalRequest request =
+        request(
+            cluster,
+            demoted.stream().map(host -> host.name).toList(),
+            RemovalRequest.Part.CONTROL_PLANE,
+            false);
+    return of(
+        cluster,
+        new Remove(request),
+        looks -> looks.removal(request),
+        () -> {
+          for (Machine host : demoted) {
+            host.roles.remove(Role.CONTROL_PLANE);
+            host.roles.add(Role.WORKER);
+            hasItsRoles(cluster, host);
+            assertThat(host.upstreams.isEmpty())
+                .as("it has no local proxy")
+                .isEqualTo(cluster.stacked);
+            assertThat(host.etcdData).isEqualTo(cluster.memberOn(host).isPresent());
+          }
+        });
+  }
+
   private static void hasItsRoles(ModelCluster cluster, Machine host) {
     boolean controlPlane = host.roles.contains(Role.CONTROL_PLANE);
     assertThat(List.of(host.registered, host.isControlPlane(), cluster.memberOn(host).isPresent()))
@@ -184,6 +249,52 @@ record Task(
           hasLeft(cluster, old, request);
           hasItsRoles(cluster, newcomer);
         });
+  }
+
+  /// One or two hosts have a new OS, and their Nodes and members still exist.
+  static Task rejoin(Random random) {
+    ModelCluster cluster = ModelCluster.of(random, random.nextInt(3) == 0);
+    List<Machine> nodes = new ArrayList<>(cluster.machines(host -> host.registered));
+    Collections.shuffle(nodes, random);
+    List<Machine> blank = nodes.subList(0, 1 + random.nextInt(2));
+    for (Machine host : blank) {
+      host.cleanNode();
+      host.cleanMember();
+      host.etcdCertificates = false;
+    }
+    Scope scope =
+        new Scope(Optional.empty(), Optional.empty(), new Scope.Accepted(true, false, Set.of()));
+    ClusterSpec spec = cluster.spec();
+    Task task =
+        of(
+            cluster,
+            new GrowAndRejoin(new Grow(scope)),
+            looks -> {
+              List<NodeDiagnosis> diagnoses =
+                  blank.stream()
+                      .filter(host -> host.on && host.registered && !host.joined && !host.manifests)
+                      .map(host ->
+                          new NodeDiagnosis(
+                              host.name, "blank", Next.apply(), NodeDiagnosis.Kind.REINSTALLED))
+                      .toList();
+              GrowthFindings now = looks.growth(scope);
+              Rejoin rejoin = Rejoin.of(spec, diagnoses);
+              return new GrowAndRejoin.Found(
+                  new GrowthFindings(
+                      now.state(), now.models(), now.references(), now.certificates(), diagnoses),
+                  Optional.of(rejoin)
+                      .filter(_ -> !diagnoses.isEmpty())
+                      .map(it -> looks.removal(it.removal()))
+                      .map(removal ->
+                          new GrowAndRejoin.OfRejoin(
+                              removal, looks.growth(spec, rejoin.without(removal), scope))));
+            },
+            () -> cluster.machines.values().forEach(host -> hasItsRoles(cluster, host)));
+    return new Task(
+        cluster,
+        blank.stream().map(host -> host.name).collect(Collectors.toSet()),
+        task.planner(),
+        task.reached());
   }
 
   /// Of a plain `kubeadm init`.

@@ -484,7 +484,8 @@ class ClusterAdmissionTest {
             falseMembers,
             setups,
             unread,
-            endpoint);
+            endpoint,
+            Map.of());
     Plan plan = Planner.plan(spec, cluster.state(), cluster.models().with(found), scope);
     assertThat(plan.refusals()).hasSize(refused.size() + falseMembers.size());
     return plan;

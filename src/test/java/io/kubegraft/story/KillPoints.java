@@ -9,6 +9,8 @@ enum KillPoints {
   GROWTH(
       Layout.SERVICE,
       "runtime etcd-certificates etcd-files snapshot learner promote etcd-env shared join finish proxy apiserver"),
+  PROMOTION(Layout.SERVICE, "promote-worker"),
+  DEMOTION(Layout.SERVICE, "demote mark-worker"),
   REMOVAL(Layout.SERVICE, "drain etcd-remove etcd-clean delete clean"),
   REPLACEMENT(Layout.SERVICE, "etcd-preflight cordon cluster-info"),
   UPGRADE_STAGING(Layout.SERVICE, "release programs"),
@@ -19,6 +21,8 @@ enum KillPoints {
   REVIVAL(Layout.SERVICE, "revive"),
   ENDPOINT(Layout.POD, "certificate endpoint kube-proxy kubeadm-config"),
   STACKED_GROWTH(Layout.POD, "snapshot join"),
+  STACKED_PROMOTION(Layout.POD, "promote-worker"),
+  STACKED_DEMOTION(Layout.POD, "demote etcd-clean"),
   STACKED_REPLACEMENT(Layout.POD, "etcd-remove"),
   STACKED_REMOVAL(Layout.POD, "stop clean"),
   ADDRESS_SHARING(Layout.POD, "haproxy share-address"),

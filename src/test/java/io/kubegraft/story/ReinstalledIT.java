@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A worker gets a new OS under its old name and address, on hosts whose sshd prohibits forwarding.
-@Story(minutes = 3, covers = "NodeDiagnosis|NodeHealth|/node-health.sh|Dialer")
+@Story(minutes = 3, covers = "NodeDiagnosis|Rejoin|NodeHealth|/node-health.sh|Dialer")
 class ReinstalledIT {
   private static final String INVENTORY = "examples/2-add-worker.ini";
   private static final String WORKER = "k8s-node6";
@@ -17,7 +17,7 @@ class ReinstalledIT {
   @TempDir Path state;
 
   @Test
-  void statusAndApplyNameTheCauseAndTheirAdviceRejoinsTheHost(Lab lab) {
+  void statusNamesTheCauseAndApplyRejoinsTheHost(Lab lab) {
     lab.anew();
     lab.blank(WORKER);
     Kubegraft kubegraft = new Kubegraft(lab, state);
@@ -29,18 +29,9 @@ class ReinstalledIT {
     }
     Lab.until(
         "the node is NotReady", Duration.ofMinutes(3), () -> !lab.ready(WORKER).equals("True"));
-    String advice = "replace k8s-node6 k8s-node6 --offline -i " + INVENTORY;
-
     assertThat(kubegraft.run("status", "--timeout-factor", "4", "-i", INVENTORY).oneLine())
-        .contains("it was reinstalled or reset", "kubegraft " + advice);
-    assertThat(kubegraft.apply(6, "-i", INVENTORY).oneLine()).contains("kubegraft " + advice);
-    // `--offline` is refused until the node has been silent for long enough.
-    Lab.until(
-        "the advice is accepted",
-        Duration.ofMinutes(3),
-        () -> kubegraft.run((advice + " --plan").split(" ")).exit() == 0);
-    kubegraft.run((advice + " --yes").split(" ")).mustBeOk();
-
+        .contains("it was reinstalled or reset", "kubegraft apply -i " + INVENTORY);
+    assertThat(kubegraft.apply(0, "-i", INVENTORY).oneLine()).contains(WORKER + ": reinstalled");
     lab.assertInService(WORKER);
     lab.must(Lab.CONTROL_PLANE, "journalctl -o cat | grep 'refused local port forward'");
   }

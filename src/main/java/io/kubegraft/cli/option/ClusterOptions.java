@@ -3,6 +3,7 @@ package io.kubegraft.cli.option;
 import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.grow.Grow;
+import io.kubegraft.operation.replace.GrowAndRejoin;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.session.Request;
@@ -67,15 +68,16 @@ public final class ClusterOptions {
         ssh,
         downtime.policy(),
         stage.of(
-            new Grow(
-                new Scope(
-                    inventory.selected(read),
-                    Optional.ofNullable(donor),
-                    new Scope.Accepted(
-                        acceptEven,
-                        approveServing,
-                        Set.copyOf(acceptedDaemonSets),
-                        trial.skipped()))),
+            new GrowAndRejoin(
+                new Grow(
+                    new Scope(
+                        inventory.selected(read),
+                        Optional.ofNullable(donor),
+                        new Scope.Accepted(
+                            acceptEven,
+                            approveServing,
+                            Set.copyOf(acceptedDaemonSets),
+                            trial.skipped())))),
             this::operator));
   }
 }

@@ -9,7 +9,10 @@ import io.kubegraft.cli.option.RunOptions;
 import io.kubegraft.cli.option.SourceOptions;
 import io.kubegraft.operation.remove.Remove;
 import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
+import io.kubegraft.problem.Shell;
+import io.kubegraft.session.InputException;
 import io.kubegraft.session.Request;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +49,8 @@ import picocli.CommandLine.Spec;
       "  kubegraft remove k8s-node6 -i inventory.ini --plan",
       "  # Remove a host that is dead",
       "  kubegraft remove k8s-node3 --offline -i inventory.ini",
+      "  # Turn a control plane into a worker",
+      "  kubegraft remove k8s-node3 --role control-plane -i inventory.ini",
       "  # Remove only the etcd member of a host; its node stays",
       "  kubegraft remove k8s-node3 --role etcd -i inventory.ini"
     })
@@ -63,10 +68,11 @@ public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
 
   @Option(
       names = "--role",
-      paramLabel = "all|etcd",
+      paramLabel = "all|control-plane|etcd",
       defaultValue = "all",
       converter = PartConverter.class,
-      description = "etcd: remove only the etcd member; the host's node stays (default: all).")
+      description =
+          "Remove only one role; the node and its pods stay. control-plane makes it a worker, and includes a stacked etcd member (default: all).")
   private RemovalRequest.Part part = RemovalRequest.Part.ALL;
 
   @Mixin private LeavingOptions leaving = new LeavingOptions();
@@ -85,6 +91,12 @@ public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
   @Override
   public Request request() {
     Remove remove = new Remove(leaving.leavers(hosts, part, acceptPending));
+    if (remove.request().demotes() && remove.request().offline()) {
+      throw new InputException(
+          "--role control-plane can't be used with --offline: a dead host can't become a worker",
+          Next.kubegraft("remove " + Shell.words(hosts) + " --offline")
+              .as("removes the whole node"));
+    }
     return new Request(sources.read(), ssh, leaving.policy(), remove);
   }
 
@@ -93,7 +105,7 @@ public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
     return leaving.carryOut(output, run, this, spec);
   }
 
-  /// `all` or `etcd`, in any case.
+  /// Accepts the values of `--role` in any case.
   static final class PartConverter extends Choice<RemovalRequest.Part> {
     PartConverter() {
       super(RemovalRequest.Part.class);

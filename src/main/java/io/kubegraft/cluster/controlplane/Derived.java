@@ -99,7 +99,12 @@ public record Derived(
       }
     }
 
-    record NotSeen(String why) implements OnHost {}
+    /// @param newHostKey whether the login was refused because the host's SSH key has changed
+    record NotSeen(String why, boolean newHostKey) implements OnHost {
+      public NotSeen(String why) {
+        this(why, false);
+      }
+    }
   }
 
   /// A systemd unit.

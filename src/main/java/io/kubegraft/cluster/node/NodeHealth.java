@@ -15,7 +15,8 @@ public record NodeHealth(
     Optional<String> missingBinary,
     boolean configured,
     List<String> addresses,
-    Optional<String> fullDisk) {
+    Optional<String> fullDisk,
+    String productUuid) {
   /// @param state systemd's ActiveState, or `missing`
   /// @param lastError the last error in its journal
   public record Unit(String name, String state, Optional<String> lastError) {}

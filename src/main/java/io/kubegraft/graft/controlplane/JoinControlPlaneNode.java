@@ -19,6 +19,7 @@ import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.host.ControlPlaneProbe;
 import io.kubegraft.observe.host.ModelProbe;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -36,6 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// `kubeadm join` of a control plane.
 ///
@@ -155,6 +158,41 @@ public final class JoinControlPlaneNode implements Work {
 
   @Override
   public String act(Progress progress) {
+    return whileOthersAreHealthy(
+        progress,
+        () -> {
+          JoinConfig config = config();
+          progress.at("checking for an earlier join");
+          boolean serves = serves(progress);
+          if (!serves) {
+            refuseWhoIsNoneOfOurs();
+          }
+          withKubeadm(
+              config,
+              progress,
+              kubeadm -> {
+                if (serves) {
+                  new BegunJoin(api, newcomer, action.nodeName(), arrival, kubeadm)
+                      .finish(look().joined(), config.criSocket(), progress);
+                } else {
+                  progress.at("removing what an earlier join left");
+                  clear();
+                  join(
+                      kubeadm,
+                      "--ignore-preflight-errors=" + String.join(",", action.ignored()),
+                      progress);
+                }
+              });
+          arrival.await(progress);
+          awaitOwn(config.bindPort(), progress);
+          point(progress);
+          api.nodes().label(action.nodeName(), registration.apiLabels());
+          return serves ? "finished an earlier join" : "joined";
+        });
+  }
+
+  /// Runs a join between two checks of etcd and of the other API servers.
+  String whileOthersAreHealthy(Progress progress, Supplier<String> join) {
     HealthGate gate = new HealthGate(planes, patience, progress);
     progress.at("waiting for all API servers and etcd");
     List<ApiServer> others =
@@ -163,63 +201,49 @@ public final class JoinControlPlaneNode implements Work {
             .filter(server -> !isYetToJoin(server))
             .toList();
     gate.pass(others, "before " + newcomer.name() + " joins");
+    String result = join.get();
+    progress.at("waiting for all API servers and etcd");
+    gate.pass(others, "after " + newcomer.name() + " has joined");
+    return result;
+  }
 
-    JoinConfig config =
-        JoinConfig.controlPlaneLike(
-                ControlPlaneProbe.read(donor).joinConfig().or(this::madeConfig),
-                action.nodeName(),
-                action.address(),
-                action.endpoint(),
-                action.caPin(),
-                action.taints())
-            .in(api.settings().configApiVersion());
-    progress.at("checking for an earlier join");
-    boolean serves = serves(progress);
-    if (!serves) {
-      refuseWhoIsNoneOfOurs();
-    }
+  JoinConfig config() {
+    return JoinConfig.controlPlaneLike(
+            ControlPlaneProbe.read(donor).joinConfig().or(this::madeConfig),
+            action.nodeName(),
+            action.address(),
+            action.endpoint(),
+            action.caPin(),
+            action.taints())
+        .in(api.settings().configApiVersion());
+  }
+
+  /// Provides a bootstrap token and the configuration file for as long as `use` runs.
+  void withKubeadm(JoinConfig config, Progress progress, Consumer<KubeadmJoin> use) {
     // Before the join: a run that is killed while kubeadm goes on would leave a control plane
     // without it.
     newcomer.write(
         LEFT, config.withoutToken().getBytes(StandardCharsets.UTF_8), FileMode.root("640"));
     PodProxies proxy = PodProxies.on(donor).alsoFor(action.address());
     progress.at("creating a bootstrap token");
-    try (BootstrapToken token = BootstrapToken.create(api, action.nodeName())) {
-      try (PodProxies.Patches patches = proxy.asPatchesOn(newcomer, config.patches());
-          JoinFile _ =
-              JoinFile.write(
-                  newcomer,
-                  patches.folder().map(config::patchedFrom).orElse(config).pullingNothing(),
-                  token)) {
-        KubeadmJoin kubeadm =
-            new KubeadmJoin(newcomer, token, config.takesPatches() ? "" : proxy.exports());
-        if (serves) {
-          new BegunJoin(api, newcomer, action.nodeName(), arrival, kubeadm)
-              .finish(look().joined(), config.criSocket(), progress);
-        } else {
-          progress.at("removing what an earlier join left");
-          clear();
-          member.ifPresent(it -> it.demandRoom(action.nodeName()));
-          progress.at("kubeadm join");
-          join(kubeadm, progress);
-        }
-      }
+    try (BootstrapToken token = BootstrapToken.create(api, action.nodeName());
+        PodProxies.Patches patches = proxy.asPatchesOn(newcomer, config.patches());
+        JoinFile _ =
+            JoinFile.write(
+                newcomer,
+                patches.folder().map(config::patchedFrom).orElse(config).pullingNothing(),
+                token)) {
+      use.accept(new KubeadmJoin(newcomer, token, config.takesPatches() ? "" : proxy.exports()));
     }
-    arrival.await(progress);
-    progress.at("waiting for its API server");
-    awaitOwn(config.bindPort(), progress);
-    point(progress);
-    api.nodes().label(action.nodeName(), registration.apiLabels());
-    progress.at("waiting for all API servers and etcd");
-    gate.pass(others, "after " + newcomer.name() + " has joined");
-    return serves ? "finished an earlier join" : "joined";
   }
 
-  private void join(KubeadmJoin kubeadm, Progress progress) {
+  void join(KubeadmJoin kubeadm, String option, Progress progress) {
+    member.ifPresent(it -> it.demandRoom(action.nodeName()));
+    progress.at("kubeadm join");
     CountDownLatch ended = new CountDownLatch(1);
     member.ifPresent(it -> Thread.startVirtualThread(() -> tell(it, ended, progress)));
     try {
-      kubeadm.run(List.of(), "--ignore-preflight-errors=" + String.join(",", action.ignored()));
+      kubeadm.run(List.of(), option);
     } catch (StepException e) {
       throw member.map(it -> it.after(e)).orElse(e);
     } finally {
@@ -254,12 +278,15 @@ public final class JoinControlPlaneNode implements Work {
   /// waited for, two of them would wait for each other.
   private boolean isYetToJoin(ApiServer server) {
     return !planes.ready(server).isHealthy()
-        && api.nodes().named(server.node()).filter(Grafting::isUnfinished).isPresent();
+        && api.nodes()
+            .named(server.node())
+            .filter(node -> Grafting.isUnfinished(node) || RoleChange.isUnfinished(node))
+            .isPresent();
   }
 
   /// Whether an earlier try came as far as an API server that answers. One that a kubelet may only
   /// just be starting is waited for: what runs is never cleared away.
-  private boolean serves(Progress progress) {
+  boolean serves(Progress progress) {
     ControlPlaneTraces found = look();
     // Without the etcd beside it an API server answers nobody, however long it is waited for.
     boolean lacksEtcd = member.isPresent() && newcomer.read(ETCD_MANIFEST).isEmpty();
@@ -312,7 +339,8 @@ public final class JoinControlPlaneNode implements Work {
     }
   }
 
-  private void awaitOwn(int port, Progress progress) {
+  void awaitOwn(int port, Progress progress) {
+    progress.at("waiting for its API server");
     try {
       new Waiting(READY_LIMIT, PAUSE, progress)
           .until(
@@ -336,7 +364,7 @@ public final class JoinControlPlaneNode implements Work {
   /// kubeadm points each kubeconfig to this host's own address, or to the cluster's endpoint;
   /// Kubespray's siblings may point elsewhere. Who was pointed away from this host is started anew:
   /// it has read the file already.
-  private void point(Progress progress) {
+  void point(Progress progress) {
     for (var wanted : wantedServers().entrySet()) {
       KubeconfigFile file = new KubeconfigFile(newcomer, wanted.getKey(), Code.JOIN);
       if (file.pointsTo(wanted.getValue())) {

@@ -42,7 +42,7 @@ public final class LocalProxyStart implements Work {
 
   @Override
   public String act(Progress progress) {
-    demandNoOther();
+    demandNoOther(host);
     progress.at("writing its configuration");
     for (MadeFile file :
         new LocalProxy(action.servers(), action.port(), false, action.image()).files()) {
@@ -59,7 +59,7 @@ public final class LocalProxyStart implements Work {
     return "it proxies to " + String.join(", ", action.servers());
   }
 
-  private void demandNoOther() {
+  static void demandNoOther(Host host) {
     if (host.read(LocalProxy.MANIFEST).isEmpty()
         && host.read(LocalProxy.CONFIGURATION)
             .filter(text -> !new String(text, StandardCharsets.UTF_8).contains("kube_apiserver"))

@@ -36,8 +36,8 @@ public final class MemberCleaning implements Work {
   @Override
   public boolean check() {
     return host.run(
-            "[ ! -e %s ] && [ ! -e %s ] && ! systemctl is-active --quiet %s"
-                .formatted(EtcdEnv.PATH, EtcdEnv.POD, EtcdUnit.NAME),
+            "[ ! -e %s ] && [ ! -e %s ] && [ ! -e %s ] && ! systemctl is-active --quiet %s"
+                .formatted(EtcdEnv.PATH, EtcdEnv.POD, EtcdEnv.POD_KEPT, EtcdUnit.NAME),
             LIMIT)
         .ok();
   }
@@ -81,13 +81,26 @@ public final class MemberCleaning implements Work {
   /// kubeadm's own. Its node leaves, too: a kubelet that went on would start it again, and then
   /// with an empty folder. The keys go with those of the API server beside it.
   private String cleanedPod(EtcdData data, Progress progress) {
-    Processes.endKubelet(host);
+    if (action.nodeStays()) {
+      host.must("[ ! -e %1$s ] || mv %1$s %2$s".formatted(EtcdEnv.POD, EtcdEnv.POD_KEPT), LIMIT);
+    } else {
+      Processes.endKubelet(host);
+    }
     Processes.end(host, List.of("etcd"));
     progress.at("deleting its data");
     data.clearRemoved();
+    if (action.nodeStays()) {
+      host.must(
+          Script.of("delete the keys of etcd")
+              .with("manifest", EtcdEnv.POD_KEPT)
+              .then(
+                  "ca=$(sed -n 's/^ *- *--trusted-ca-file=//p' \"$manifest\"); case $ca in */etcd/ca.crt) rm -rf \"${ca%/*}\" ;; esac"),
+          LIMIT);
+    }
     // Last: without it nobody would know where the data are.
-    host.must("rm -f " + EtcdEnv.POD, LIMIT);
-    return "etcd and the kubelet stopped; its data is deleted, snapshots are kept";
+    host.must("rm -f " + EtcdEnv.POD + " " + EtcdEnv.POD_KEPT, LIMIT);
+    return (action.nodeStays() ? "etcd" : "etcd and the kubelet")
+        + " stopped; its data is deleted, snapshots are kept";
   }
 
   private Optional<String> objection(EtcdData data) {

@@ -125,9 +125,15 @@ public final class StackedMember implements Work {
     host.must(
         """
         # stop what an unfinished join started
-        systemctl stop kubelet.service 2>/dev/null
+        if [ -d /etc/kubernetes/kubegraft-worker ]; then
+          # A worker that was being promoted needs its kubelet.
+          mv %s %s 2>/dev/null
+        else
+          systemctl stop kubelet.service 2>/dev/null
+        fi
         exit 0
-        """,
+        """
+            .formatted(EtcdEnv.POD, EtcdEnv.POD_KEPT),
         LIMIT);
     Processes.end(host, List.of("etcd"));
     data.mark(member.id());
@@ -136,7 +142,7 @@ public final class StackedMember implements Work {
     if (stays.isPresent()) {
       throw failure(stays.get());
     }
-    host.must("rm -f " + Shell.quote(EtcdEnv.POD), LIMIT);
+    host.must("rm -f " + Shell.words(List.of(EtcdEnv.POD, EtcdEnv.POD_KEPT)), LIMIT);
     return "The etcd member at " + peerUrl + " was removed again";
   }
 

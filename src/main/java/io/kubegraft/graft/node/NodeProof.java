@@ -14,6 +14,7 @@ import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
 import io.kubegraft.plan.role.Grafting;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.Action.VerifyNode;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -68,7 +69,7 @@ public final class NodeProof implements Work {
 
   @Override
   public boolean check() {
-    return lack(action.taints()).isEmpty() && !isTainted();
+    return lack(action.taints()).isEmpty() && !isTainted() && !isChangingRole();
   }
 
   @Override
@@ -80,9 +81,17 @@ public final class NodeProof implements Work {
     List<String> whileGrafting = new ArrayList<>(action.taints());
     whileGrafting.add(Grafting.TAINT);
     await(limit, progress, whileGrafting);
-    String tried = trial.pass("keeps the taint " + Grafting.KEY, progress);
+    String tried =
+        trial.pass(
+            isChangingRole()
+                ? "keeps the label " + RoleChange.LABEL
+                : "keeps the taint " + Grafting.KEY,
+            progress);
     api.nodes().untaint(action.nodeName(), Grafting.KEY);
     await(limit, progress, action.taints());
+    if (isChangingRole()) {
+      api.nodes().unlabel(action.nodeName(), RoleChange.LABEL);
+    }
     return "Ready" + action.sparing() + tried;
   }
 
@@ -283,5 +292,9 @@ public final class NodeProof implements Work {
     return api.nodes().named(action.nodeName()).stream()
         .flatMap(node -> node.taints().stream())
         .anyMatch(taint -> taint.startsWith(Grafting.KEY));
+  }
+
+  private boolean isChangingRole() {
+    return api.nodes().named(action.nodeName()).filter(RoleChange::isUnfinished).isPresent();
   }
 }

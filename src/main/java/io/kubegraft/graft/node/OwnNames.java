@@ -38,16 +38,16 @@ public final class OwnNames implements Work {
   }
 
   /// The texts that the host does not have yet, by their paths.
-  private Map<String, String> missing() {
+  private static Map<String, String> missing(Host host, List<String> names, String address) {
     Map<String, String> texts =
-        HostsFile.wanted(host, List.of(SELF + " " + String.join(" ", action.names())), Set.of());
+        HostsFile.wanted(host, List.of(address + " " + String.join(" ", names)), Set.of());
     texts.entrySet().removeIf(it -> host.readText(it.getKey()).equals(Optional.of(it.getValue())));
     return texts;
   }
 
   @Override
   public boolean check() {
-    return missing().isEmpty();
+    return missing(host, action.names(), SELF).isEmpty();
   }
 
   @Override
@@ -60,16 +60,26 @@ public final class OwnNames implements Work {
             Next.on(host.name(), "crictl ps -a")
                 .as("its API server or its local proxy must be running")
                 .thenApply());
-    Map<String, String> texts = missing();
+    return String.join(", ", action.names())
+        + " resolves to the host itself, through "
+        + String.join(" and ", resolve(host, action.names(), SELF));
+  }
+
+  /// Makes the names resolve to an address, on the host and in its host network pods.
+  ///
+  /// @return the files that were changed
+  public static Set<String> resolve(Host host, List<String> names, String address) {
+    if (names.isEmpty()) {
+      return Set.of();
+    }
+    Map<String, String> texts = missing(host, names, address);
     Brought brought = new Brought(host);
     brought.rememberHosts(texts);
     texts.forEach(
         (path, text) -> host.write(path, text.getBytes(StandardCharsets.UTF_8), host.modeOf(path)));
     brought.reload();
     host.must(Script.of("update host network pods", "graft/node/pod-hosts.sh"), LIMIT);
-    return String.join(", ", action.names())
-        + " resolves to the host itself, through "
-        + String.join(" and ", texts.keySet());
+    return texts.keySet();
   }
 
   private Optional<String> silent(int port) {

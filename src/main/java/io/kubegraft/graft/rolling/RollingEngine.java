@@ -5,6 +5,7 @@ import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.graft.rolling.WorkloadGate.Hold;
 import io.kubegraft.graft.step.Components;
+import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
@@ -173,6 +174,9 @@ public final class RollingEngine {
       Optional<Node> kubelet = step.restartsKubelet() ? api.nodes().named(node) : Optional.empty();
       Optional<Node> watched = kubelet.filter(it -> !isInTurn(it));
       Set<String> expected = new HashSet<>(components.stable());
+      if (step.action() instanceof RemovalAction.Demote) {
+        expected.removeAll(Processes.CONTROL_PLANE);
+      }
       kubelet.ifPresent(_ -> expected.add(Components.KUBELET));
       watched.ifPresent(_ -> admit(step, true, progress));
       Set<String> ready = watched.isEmpty() ? Set.of() : readyPods(node);

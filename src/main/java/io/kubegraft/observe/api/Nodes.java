@@ -7,6 +7,7 @@ import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The nodes of the cluster.
 public final class Nodes {
@@ -93,6 +94,34 @@ public final class Nodes {
   /// Deletes a Node object. Its host, if it runs, registers anew.
   public void delete(String name) {
     changing(name, () -> once.nodes().withName(name).delete());
+  }
+
+  /// Adds a taint, unless the node has one with the same key and effect.
+  ///
+  /// @param taint `key:Effect` or `key=value:Effect`
+  public void taint(String node, String taint) {
+    String[] parts = taint.split("[=:]");
+    Taint wanted =
+        new Taint(parts[parts.length - 1], parts[0], null, parts.length > 2 ? parts[1] : null);
+    changing(
+        node,
+        () -> {
+          var found = once.nodes().withName(node).require();
+          List<Taint> taints = found.getSpec().getTaints();
+          if (taints.stream()
+              .noneMatch(it ->
+                  wanted.getKey().equals(it.getKey())
+                      && wanted.getEffect().equals(it.getEffect()))) {
+            // The resourceVersion makes the patch fail if a controller has changed the list.
+            patches.merge(
+                once.nodes().withName(node),
+                Map.of(
+                    "metadata", Map.of("resourceVersion", found.getMetadata().getResourceVersion()),
+                    "spec",
+                        Map.of(
+                            "taints", Stream.concat(taints.stream(), Stream.of(wanted)).toList())));
+          }
+        });
   }
 
   /// Takes every taint with this key off a node. Taints are one list, which controllers write as

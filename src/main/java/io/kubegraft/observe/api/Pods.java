@@ -6,6 +6,7 @@ import io.kubegraft.cluster.rolling.ApiPods;
 import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.rolling.PodState;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.problem.Next;
 import java.net.HttpURLConnection;
 import java.time.Instant;
@@ -57,6 +58,16 @@ public final class Pods {
   /// The pods on a node, as they are now.
   public List<PodInfo> on(String node) {
     return statesOn(node).stream().map(PodState::pod).toList();
+  }
+
+  /// What is allocatable on a node, and not requested by its pods.
+  public Resources freeOn(String node) {
+    return Optional.ofNullable(client.nodes().withName(node).get())
+        .map(found -> PodReader.room(FromApi.orEmpty(found.getStatus().getAllocatable())))
+        .orElse(Resources.NONE)
+        .minus(
+            Resources.sum(
+                on(node).stream().filter(pod -> !pod.ended()).map(PodInfo::needs).toList()));
   }
 
   public List<PodState> statesOn(String node) {

@@ -40,6 +40,7 @@ public final class NodeHealthProbe {
         fact.apply("no-binary"),
         facts.containsKey("configured"),
         facts.containsKey("addresses") ? List.of(facts.get("addresses").split(" +")) : List.of(),
-        fact.apply("full"));
+        fact.apply("full"),
+        fact.apply("uuid").orElse(""));
   }
 }

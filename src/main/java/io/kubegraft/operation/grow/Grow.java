@@ -32,7 +32,8 @@ public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
     // A host that has just not answered is not waited for again.
     Set<String> read =
         found.references().hosts().entrySet().stream()
-            .filter(host -> host.getValue() instanceof Derived.OnHost.Files)
+            .filter(host ->
+                !(host.getValue() instanceof Derived.OnHost.NotSeen unseen) || unseen.newHostKey())
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     return new GrowthFindings(

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Looks at what decides whether the cluster can take new nodes. It opens no host beyond those of
@@ -98,7 +99,11 @@ public final class PrerequisiteSurvey {
                       Calls.get(falseMembers),
                       hosts.setups,
                       hosts.unread,
-                      Calls.get(endpoint))),
+                      Calls.get(endpoint),
+                      newcomers.stream()
+                          .filter(host -> Newcomers.isPromoted(host, state))
+                          .map(HostSpec::nodeName)
+                          .collect(Collectors.toMap(node -> node, cluster.api().pods()::freeOn)))),
           found.references());
     }
   }

@@ -8,11 +8,13 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.host.HostProbe;
+import io.kubegraft.observe.host.ImageProbe;
 import io.kubegraft.observe.host.NameProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.Capacity;
 import io.kubegraft.plan.node.Mentions;
+import io.kubegraft.plan.remove.Demotion;
 import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.remove.RemovalFindings;
 import io.kubegraft.plan.role.Endpoint;
@@ -20,6 +22,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
+import io.kubegraft.remote.Fleet;
 import io.kubegraft.run.SharedSurvey;
 import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Takes nodes and members of etcd out of the cluster.
@@ -61,13 +65,31 @@ public record Remove(RemovalRequest request) implements ClusterOperation<Removal
                 files,
                 behindEndpoint(cluster, state))
             : HostReferences.NONE;
-    return new RemovalFindings(state.with(hosts), occupancy(session, state), references);
+    return new RemovalFindings(
+        state.with(hosts),
+        occupancy(session, state),
+        references,
+        request.demotes() ? images(session, Demotion.imageSources(names, references)) : Map.of());
+  }
+
+  private static Map<String, List<String>> images(Session session, List<String> hosts) {
+    Map<String, List<String>> images = new TreeMap<>();
+    session
+        .fleet()
+        .each(hosts, session.forks(), ImageProbe::images)
+        .forEach((name, outcome) -> {
+          if (outcome instanceof Fleet.Outcome.Done<List<String>>(List<String> found)) {
+            images.put(name, found);
+          }
+        });
+    return images;
   }
 
   @Override
   public RemovalFindings surveyAgain(Session session, RemovalFindings before) {
     ClusterState state = session.cluster().read().with(before.state().hosts());
-    return new RemovalFindings(state, occupancy(session, state), before.references());
+    return new RemovalFindings(
+        state, occupancy(session, state), before.references(), before.images());
   }
 
   private Occupancy occupancy(Session session, ClusterState state) {
@@ -89,7 +111,7 @@ public record Remove(RemovalRequest request) implements ClusterOperation<Removal
 
   @Override
   public Plan plan(ClusterSpec spec, RemovalFindings found) {
-    return Removal.plan(spec, found.state(), found.occupancy(), found.references(), request);
+    return Removal.plan(spec, found, request);
   }
 
   @Override

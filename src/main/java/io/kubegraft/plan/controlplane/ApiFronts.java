@@ -166,6 +166,11 @@ public final class ApiFronts {
     return hostsMoveIt() || ofDaemonSet.isPresent();
   }
 
+  /// Whether a DaemonSet of kube-vip moves the endpoint's address.
+  public boolean isDaemonSet() {
+    return ofDaemonSet.isPresent();
+  }
+
   /// By programs that a new control plane does not get by itself.
   private boolean hostsMoveIt() {
     return fronts.values().stream().anyMatch(FrontShare::movesAddress);

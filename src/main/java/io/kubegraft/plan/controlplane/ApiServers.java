@@ -119,7 +119,7 @@ public final class ApiServers {
       boolean stale = EtcdEndpoints.serversAreStale(host, state, etcdUrls);
       Optional<ControlPlaneModel> model =
           Optional.ofNullable(models.controlPlanes().get(host.name()));
-      if (model.isEmpty() && Newcomers.isLiveNode(host, state)) {
+      if (model.isEmpty() && !Newcomers.isNewControlPlane(host, state)) {
         if (stale || !newControlPlanes.isEmpty()) {
           leftOut.add(silent(host));
         }

@@ -6,6 +6,7 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
@@ -60,7 +61,27 @@ public final class ControlPlaneSteps {
   }
 
   /// @param disrupts what it does to etcd, where that is kubeadm's
-  public Step join(StepList steps, Disruption disrupts, Collection<Step> after) {
+  /// @param ownNames names of the API that each host resolves to itself
+  public Step join(
+      StepList steps, Disruption disrupts, List<String> ownNames, Collection<Step> after) {
+    ControlPlaneAction.JoinControlPlane join = join();
+    return steps
+        .in(Phase.CONTROL_PLANES)
+        .add(
+            node.host().name(),
+            Newcomers.isPromoted(node.host(), state)
+                ? new ControlPlaneAction.PromoteWorker(
+                    join,
+                    Endpoint.coordinator(spec, state),
+                    node.own(node.model().kubeletServer()),
+                    ownNames)
+                : join,
+            disrupts,
+            "one control plane at a time, only while every API server and etcd member is healthy",
+            after);
+  }
+
+  private ControlPlaneAction.JoinControlPlane join() {
     Map<String, String> servers = new TreeMap<>();
     model
         .servers()
@@ -69,26 +90,19 @@ public final class ControlPlaneSteps {
             servers.put(path, ownIfOneControlPlane(server));
           }
         });
-    return steps
-        .in(Phase.CONTROL_PLANES)
-        .add(
-            node.host().name(),
-            new ControlPlaneAction.JoinControlPlane(
-                state.api().coordinator(),
-                node.donor().name(),
-                node.host().nodeName(),
-                node.ownAddress(),
-                Endpoint.forJoining(spec, state),
-                state.settings().caPin(),
-                ignored(),
-                node.labels(),
-                node.taints(),
-                servers,
-                state.settings().certificatesDir(),
-                !EtcdHosts.isExternal(state)),
-            disrupts,
-            "one control plane at a time, only while every API server and etcd member is healthy",
-            after);
+    return new ControlPlaneAction.JoinControlPlane(
+        state.api().coordinator(),
+        node.donor().name(),
+        node.host().nodeName(),
+        node.ownAddress(),
+        Endpoint.forJoining(spec, state),
+        state.settings().caPin(),
+        ignored(),
+        node.labels(),
+        node.taints(),
+        servers,
+        state.settings().certificatesDir(),
+        !EtcdHosts.isExternal(state));
   }
 
   /// Since v2.31 Kubespray leaves a later control plane's admin.conf pointing to the first. A new

@@ -71,6 +71,7 @@ public final class Proxies {
         after.put(host.name(), List.of(lastJoin));
       }
     }
+    newControlPlanes.forEach(promoted -> after.remove(promoted.name()));
     newWorkers.forEach((host, step) -> after.put(host, List.of(lastJoin, step)));
     ControlPlaneAction action =
         haproxies

@@ -173,7 +173,7 @@ public final class Repairs {
     found
         .hosts()
         .forEach((host, seen) -> {
-          if (seen instanceof OnHost.NotSeen(String why)) {
+          if (seen instanceof OnHost.NotSeen(String why, _)) {
             unread.computeIfAbsent(why.replace(host, "HOST"), _ -> new ArrayList<>()).add(host);
           }
         });

@@ -461,7 +461,7 @@ public final class EndpointChange {
     return new TreeMap<>(found.derived().hosts())
         .entrySet().stream()
             .flatMap(host ->
-                host.getValue() instanceof OnHost.NotSeen(String why)
+                host.getValue() instanceof OnHost.NotSeen(String why, _)
                     ? Stream.of(
                         new LeftOut(
                             host.getKey(),

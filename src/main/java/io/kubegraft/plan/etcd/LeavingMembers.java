@@ -24,9 +24,12 @@ import java.util.stream.Collectors;
 public final class LeavingMembers {
   private final BeforeAndAfter beforeAndAfter;
   private final boolean offline;
+  private final boolean demoted;
 
   /// @param offline whether the hosts of those that leave are dead
-  public LeavingMembers(BeforeAndAfter beforeAndAfter, boolean offline) {
+  /// @param demoted whether their nodes stay, and their control planes are stopped by other steps
+  public LeavingMembers(BeforeAndAfter beforeAndAfter, boolean offline, boolean demoted) {
+    this.demoted = demoted;
     this.beforeAndAfter = beforeAndAfter;
     this.offline = offline;
   }
@@ -63,7 +66,7 @@ public final class LeavingMembers {
     }
     for (LeavingPath.Change change : changes) {
       RemovedHost leaver = leaver(change.member());
-      if (!offline && leaver.isControlPlane() && isStacked()) {
+      if (!offline && !demoted && leaver.isControlPlane() && isStacked()) {
         before = List.of(stop(steps, leaver, before));
       }
       Step removed = remove(steps, leaver, change, before);
@@ -75,7 +78,7 @@ public final class LeavingMembers {
     // What an earlier run has left that was cut off between the two.
     if (!offline) {
       for (RemovedHost leaver : beforeAndAfter.going()) {
-        if (leaver.member().isEmpty() && wasMember(leaver)) {
+        if (leaver.member().isEmpty() && (demoted || wasMember(leaver))) {
           ends.add(clean(steps, leaver, after));
         }
       }
@@ -149,7 +152,8 @@ public final class LeavingMembers {
   }
 
   private boolean nodeStays(RemovedHost leaver) {
-    return leaver.node().isEmpty() && beforeAndAfter.before().node(leaver.nodeName()).isPresent();
+    return demoted
+        || (leaver.node().isEmpty() && beforeAndAfter.before().node(leaver.nodeName()).isPresent());
   }
 
   /// @param changed whether the membership does: else only lists are written that are wrong

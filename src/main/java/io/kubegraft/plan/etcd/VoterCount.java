@@ -66,7 +66,7 @@ public final class VoterCount {
             ? Next.words(
                 "name one host fewer, for example omit %s: etcd keeps %s voters"
                     .formatted(host(healthy.getLast()), voters + 1))
-            : leavers.part() == RemovalRequest.Part.ETCD
+            : leavers.part() != RemovalRequest.Part.ALL
                 ? Next.none()
                 : Next.kubegraft("replace " + host(healthy.getFirst()) + " NEW")
                     .as(

@@ -92,8 +92,11 @@ final class Admission {
     boolean controlPlane = Newcomers.isNewControlPlane(host, state);
     boolean worker = Newcomers.isNewWorker(host, state);
     boolean etcd = Newcomers.isNewMember(host, state);
-    if (Newcomers.changesRole(host, state)) {
-      throw out(roleChange(host));
+    if (Newcomers.isHalfDemoted(host, state)) {
+      throw out(Promotion.halfDemoted(host));
+    }
+    if (Newcomers.isPromoted(host, state)) {
+      outIf(Promotion.trouble(host, state, models.prerequisites()));
     }
     boolean external = EtcdHosts.isExternal(state);
     if (controlPlane) {
@@ -133,17 +136,6 @@ final class Admission {
         node,
         member,
         etcd && !external);
-  }
-
-  private static LeftOut roleChange(HostSpec host) {
-    return new LeftOut(
-        host.name(),
-        Code.HOST_ROLE_CHANGE,
-        "it is a live worker, and kube_control_plane lists it ("
-            + host.origin()
-            + "): this version can't turn a live worker into a control plane; remove it from the"
-            + " cluster, then add it again",
-        Next.kubegraft("remove " + host.name()).thenPlan());
   }
 
   /// kubeadm refuses a further control plane then.
@@ -191,7 +183,23 @@ final class Admission {
         controlPlane
             ? Optional.of(donorModels.read(models.controlPlanes(), host, donor))
             : Optional.empty();
+    Graft.AsNode as = new Graft.AsNode(donor, model, more);
     outIf(Versions.skew(host, donor, model, controlPlane, state));
+    if (controlPlane) {
+      more.ifPresent(
+          running -> outIf(ComponentDifferences.leftOut(host.name(), running, state.settings())));
+      outIf(EtcdCertificatePlan.unreachablePath(host, state, models));
+    }
+    if (!Newcomers.isPromoted(host, state)) {
+      checkNodeFiles(host, facts, as);
+    }
+    return as;
+  }
+
+  /// Whether the donor's node files would work on the host. A promoted worker keeps its own.
+  private void checkNodeFiles(HostSpec host, HostFacts facts, Graft.AsNode as) {
+    HostSpec donor = as.donor();
+    NodeModel model = as.model();
     outIf(
         KubeletStart.trouble(
             host,
@@ -200,12 +208,6 @@ final class Admission {
             donor,
             model,
             HostIdentities.ofNewcomer(host, facts, state)));
-    if (controlPlane) {
-      more.ifPresent(
-          running -> outIf(ComponentDifferences.leftOut(host.name(), running, state.settings())));
-      outIf(EtcdCertificatePlan.unreachablePath(host, state, models));
-    }
-    Graft.AsNode as = new Graft.AsNode(donor, model, more);
     outIf(steps(host, facts, as).troubleWithFiles());
     HostFacts donors = state.facts(donor.name()).orElseThrow();
     outIf(SiteCas.trouble(host.name(), facts.packages(), donors.packages(), model));
@@ -225,7 +227,6 @@ final class Admission {
                           .as(
                               "if the node does not need this pod, for example a monitoring agent")));
         });
-    return as;
   }
 
   private NodeSteps steps(HostSpec host, HostFacts facts, Graft.AsNode as) {

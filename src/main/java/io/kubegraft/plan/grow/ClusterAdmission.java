@@ -57,6 +57,11 @@ final class ClusterAdmission {
       return ofHost;
     }
     NodeToBe node = NodeToBe.of(graft, graft.node().get(), state);
+    if (Newcomers.isPromoted(graft.host(), state)) {
+      return KubeletAccess.trouble(node.host(), controlPlanes, spec, state, found)
+          .<Admission.Answer>map(Admission.Answer.Out::new)
+          .orElse(ofHost);
+    }
     return take(node)
         .<Admission.Answer>map(Admission.Answer.Out::new)
         .orElseGet(() ->

@@ -49,7 +49,7 @@ public record HostsToRead(
   /// Those that a look can make anything of: a role that can't be given leaves a host out anyway.
   private static Stream<HostSpec> newcomers(ClusterSpec spec, ClusterState state, Scope scope) {
     return Newcomers.all(spec, state, scope).stream()
-        .filter(host -> !Newcomers.changesRole(host, state))
+        .filter(host -> !Newcomers.isHalfDemoted(host, state))
         .filter(host ->
             EtcdHosts.isExternal(state)
                 || Newcomers.isNewWorker(host, state)
@@ -122,7 +122,7 @@ public record HostsToRead(
   public static Set<String> inService(ClusterSpec spec, ClusterState state, Scope scope) {
     boolean all =
         Newcomers.all(spec, state, scope).stream()
-            .allMatch(host -> Newcomers.changesRole(host, state));
+            .allMatch(host -> Newcomers.isHalfDemoted(host, state));
     return spec.hosts().stream()
         .filter(host -> scope.covers(host.name()))
         .filter(host ->

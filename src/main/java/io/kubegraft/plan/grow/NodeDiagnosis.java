@@ -23,8 +23,16 @@ import java.util.stream.Stream;
 /// Why a node is NotReady, and the command that fixes it.
 ///
 /// @param host its inventory name
-/// @param reinstalled whether the host is blank, so that the node must join again
-public record NodeDiagnosis(String host, String cause, Next next, boolean reinstalled) {
+public record NodeDiagnosis(String host, String cause, Next next, Kind kind) {
+  public enum Kind {
+    /// The node is installed, and something on it fails.
+    FAULT,
+    /// The node's machine is blank, so `apply` joins it again.
+    REINSTALLED,
+    /// The machine at the host's address may not be the node's, which may still run its pods.
+    UNKNOWN_MACHINE
+  }
+
   /// The hosts of live nodes that are NotReady.
   public static List<String> candidates(ClusterSpec spec, ClusterState state) {
     return spec.hosts().stream()
@@ -56,7 +64,7 @@ public record NodeDiagnosis(String host, String cause, Next next, boolean reinst
                     it.getKey(),
                     "its SSH host key has changed: it was reinstalled, or another machine has its address",
                     it.getValue().next(),
-                    false));
+                    Kind.UNKNOWN_MACHINE));
     return Stream.concat(read, newKey).toList();
   }
 
@@ -88,23 +96,38 @@ public record NodeDiagnosis(String host, String cause, Next next, boolean reinst
         .or(() -> ofUnit(host, health.kubelet()));
   }
 
-  /// Only a host that has the node's own address is taken for that node.
+  /// Only a machine with the node's own address and hardware is taken for that node.
   private static NodeDiagnosis blank(String host, Node node, NodeHealth health) {
     Set<String> addresses =
         health.addresses().stream().map(Addresses::canonical).collect(Collectors.toSet());
-    return node.internalIp().map(Addresses::canonical).filter(addresses::contains).isPresent()
-        ? new NodeDiagnosis(
-            host,
-            "the host has no Kubernetes configuration: it was reinstalled or reset",
-            Next.kubegraft("replace %1$s %1$s --offline".formatted(Shell.word(host)))
-                .as("deletes the old Node, and joins the host again"),
-            true)
-        : new NodeDiagnosis(
-            host,
-            "the machine at its SSH address has no Kubernetes configuration, and does not have the node's address "
-                + node.internalIp().orElse("(none)"),
-            Next.edit("the inventory", "check ansible_host of " + host),
-            false);
+    if (node.internalIp().map(Addresses::canonical).filter(addresses::contains).isEmpty()) {
+      return new NodeDiagnosis(
+          host,
+          "the machine at its SSH address has no Kubernetes configuration, and does not have the node's address "
+              + node.internalIp().orElse("(none)"),
+          Next.edit("the inventory", "check ansible_host of " + host),
+          Kind.UNKNOWN_MACHINE);
+    }
+    // Without DMI, the kubelet reports the machine ID, which has no dashes and changes with the OS.
+    if (health.productUuid().contains("-")
+        && node.systemUuid().contains("-")
+        && !health.productUuid().equalsIgnoreCase(node.systemUuid())) {
+      return new NodeDiagnosis(
+          host,
+          "another, blank machine has its address: its product UUID is %s, and the node's is %s"
+              .formatted(health.productUuid(), node.systemUuid()),
+          replace(host).as("only if the node's old machine is powered off for good"),
+          Kind.UNKNOWN_MACHINE);
+    }
+    return new NodeDiagnosis(
+        host,
+        "the host has no Kubernetes configuration: it was reinstalled or reset",
+        Next.kubegraft("apply").as("deletes the old Node, and joins the host again"),
+        Kind.REINSTALLED);
+  }
+
+  private static Next replace(String host) {
+    return Next.kubegraft("replace %1$s %1$s --offline".formatted(Shell.word(host)));
   }
 
   private static Optional<NodeDiagnosis> ofUnit(String host, NodeHealth.Unit unit) {
@@ -128,15 +151,21 @@ public record NodeDiagnosis(String host, String cause, Next next, boolean reinst
   }
 
   private static Optional<NodeDiagnosis> fault(String host, String cause, Next next) {
-    return Optional.of(new NodeDiagnosis(host, cause, next, false));
+    return Optional.of(new NodeDiagnosis(host, cause, next, Kind.FAULT));
   }
 
-  /// The inventory asks for a node on a blank host, so such a plan is never "no changes".
+  /// For a plan that rejoins no host. The inventory asks for a node on each of them, so a blank or
+  /// unknown machine never leads to "no changes".
   public static Plan addTo(Plan plan, List<NodeDiagnosis> diagnoses) {
     Plan result = plan;
     for (NodeDiagnosis it : diagnoses) {
-      if (it.reinstalled()) {
-        result = result.with(new LeftOut(it.host(), Code.NODE_REINSTALLED, it.cause(), it.next()));
+      if (it.kind() != Kind.FAULT) {
+        Next next =
+            it.kind() == Kind.REINSTALLED
+                ? replace(it.host())
+                    .as("shows why it can't rejoin yet, and has the options to continue")
+                : it.next();
+        result = result.with(new LeftOut(it.host(), Code.NODE_REINSTALLED, it.cause(), next));
       } else if (plan.steps().stream().noneMatch(step -> step.host().equals(it.host()))) {
         result = result.with(new Note(it.host() + ": " + it.cause(), List.of(), it.next()));
       }

@@ -152,7 +152,9 @@ final class Notes {
                 + host.nodeName()
                 + " is a control plane, and kube_control_plane does not list it ("
                 + host.origin()
-                + "): it stays a control plane");
+                + "): it stays a control plane. To make it a worker: `kubegraft remove "
+                + host.name()
+                + " --role control-plane`");
       } else if (!host.is(Role.WORKER)
           && state
               .node(host.nodeName())

@@ -13,6 +13,7 @@ import io.kubegraft.plan.controlplane.Repairs;
 import io.kubegraft.plan.etcd.EtcdCertificatePlan;
 import io.kubegraft.plan.etcd.EtcdLane;
 import io.kubegraft.plan.etcd.StackedLane;
+import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.NodeSteps;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.Models;
@@ -163,8 +164,9 @@ final class Order {
         .ifPresent(node -> {
           NodeSteps own = NodeSteps.of(graft, node, spec, state);
           Map<String, String> more = graft.becomesControlPlane() ? fronts.packages() : Map.of();
-          Step copied = own.files(steps, own.packages(steps, more, prepare).orElse(prepare));
-          Step runtime = own.runtime(steps, copied);
+          Step installed = own.packages(steps, more, prepare).orElse(prepare);
+          Step copied = own.isPromoted() ? installed : own.files(steps, installed);
+          Step runtime = own.isPromoted() ? installed : own.runtime(steps, copied);
           files.put(graft.name(), copied);
           runtimes.put(graft.name(), runtime);
           own.images(steps, runtime).ifPresent(step -> images.put(graft.name(), step));
@@ -210,11 +212,16 @@ final class Order {
       after.addAll(StepList.ifAny(programs, graft.name()));
       after.add(shared);
       Optional.ofNullable(certificates.get(graft.name())).ifPresent(after::add);
-      Step join = own.join(steps, stacked.joining(graft), after);
+      // A promotion removes the local proxy, which new workers copy from their donor.
+      workers.stream()
+          .filter(worker -> worker.node().orElseThrow().donor().name().equals(graft.name()))
+          .forEach(worker -> after.add(StepList.of(files, worker.name())));
+      Step join =
+          own.join(steps, stacked.joining(graft), BalancerNames.own(node.model(), state), after);
+      NodeSteps asNode = NodeSteps.of(graft, node, spec, state);
       kubelets.put(
           graft.name(),
-          NodeSteps.of(graft, node, spec, state)
-              .kubelet(steps, Phase.CONTROL_PLANES, List.of(join)));
+          asNode.isPromoted() ? join : asNode.kubelet(steps, Phase.CONTROL_PLANES, List.of(join)));
       new BalancerHook(spec, state)
           .in(
               steps,

@@ -113,10 +113,15 @@ public final class Planner {
     if (!refusals.isEmpty()) {
       return new Plan(List.of(), refusals, leftOut, notes, new TreeSet<>());
     }
-    grafts.forEach(graft ->
-        graft
-            .node()
-            .ifPresent(node -> notes.addAll(NodeSteps.of(graft, node, spec, state).notes())));
+    for (Graft graft : grafts) {
+      graft
+          .node()
+          .ifPresent(node ->
+              notes.addAll(
+                  Newcomers.isPromoted(graft.host(), state)
+                      ? Promotion.notes(graft.host())
+                      : NodeSteps.of(graft, node, spec, state).notes()));
+    }
     ApiFronts fronts = ApiFronts.of(spec, state, models);
     if (grafts.stream().anyMatch(Graft::becomesControlPlane)) {
       Optional<Refusal> unsafe =

@@ -131,7 +131,7 @@ final class UniqueIdentity {
     }
     // A clone that is a live node already keeps its ID when it gets another role.
     return first(others, node -> node.machineId().equals(facts.machineId()))
-        .filter(_ -> expectations.node() || !isNode(facts, expectations))
+        .filter(_ -> !isNode(facts, expectations))
         .map(twin ->
             FitnessRow.unfit(
                 "machine-id",

@@ -77,13 +77,9 @@ public record FirstWorker(NodeModel model, Optional<LocalProxy> proxy) {
   /// cluster's load balancer, else through a local proxy, as Kubespray has it.
   private static String server(NodeModel.OfControlPlane own, ClusterState state) {
     return own.asked()
-        .map(url -> isLoopback(HostPort.hostOfUrl(url)) ? HostPort.urlAt("localhost", url) : url)
+        .map(url -> LocalProxy.isLoopback(url) ? HostPort.urlAt("localhost", url) : url)
         .or(() -> Endpoint.balancer(state).map(SCHEME::concat))
         .orElse(SCHEME + "localhost:6443");
-  }
-
-  private static boolean isLoopback(String host) {
-    return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
   }
 
   private static boolean has(NodeModel model, String path) {

@@ -1,6 +1,7 @@
 package io.kubegraft.plan.node;
 
 import io.kubegraft.cluster.node.NodeModel.ModelFile;
+import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.MadeFile;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -45,6 +46,12 @@ public record LocalProxy(List<String> servers, String port, boolean both, String
         .max(
             Comparator.comparing((String image) -> image.endsWith("-alpine"))
                 .thenComparing(Comparator.naturalOrder()));
+  }
+
+  /// Whether a URL leads to the host that uses it.
+  public static boolean isLoopback(String url) {
+    String host = HostPort.hostOfUrl(url);
+    return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
   }
 
   public List<MadeFile> files() {
@@ -105,7 +112,7 @@ public record LocalProxy(List<String> servers, String port, boolean both, String
 
   /// The annotation tells one configuration from another: with the next the kubelet starts the pod
   /// anew.
-  private String manifest() {
+  public String manifest() {
     return """
     apiVersion: v1
     kind: Pod

@@ -14,6 +14,7 @@ import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.HostsLines;
+import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.ProxyFiles;
 import io.kubegraft.plan.role.Scope;
@@ -93,7 +94,9 @@ public final class NodeSteps {
   /// @param more versions by name, that it needs beyond a node's
   public Optional<Step> packages(StepList steps, Map<String, String> more, Step prepare) {
     Map<String, String> packages = new TreeMap<>(more);
-    packages.putAll(model.packages());
+    if (!isPromoted()) {
+      packages.putAll(model.packages());
+    }
     return packages.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -103,7 +106,10 @@ public final class NodeSteps {
                     host.name(),
                     new Action.InstallPackages(
                         packages,
-                        installed().filter(OwnedPackage::held).map(OwnedPackage::name).toList()),
+                        installed()
+                            .filter(it -> it.held() && !isPromoted())
+                            .map(OwnedPackage::name)
+                            .toList()),
                     "the donor has these packages installed",
                     List.of(prepare)));
   }
@@ -155,7 +161,7 @@ public final class NodeSteps {
   public Optional<Step> programs(StepList steps, List<String> more, Step runtime) {
     List<PlannedFile> files =
         Stream.concat(
-                planned(true),
+                planned(true).filter(_ -> !isPromoted()),
                 more.stream().map(path -> new PlannedFile(path, donor.name(), "", 0)))
             .toList();
     return files.isEmpty()
@@ -166,7 +172,9 @@ public final class NodeSteps {
                 .add(
                     host.name(),
                     new Action.CopyPrograms(donor.name(), node.to().addresses().getFirst(), files),
-                    "they are copied while the runtime unpacks images",
+                    isPromoted()
+                        ? "the other control planes have it"
+                        : "they are copied while the runtime unpacks images",
                     List.of(runtime)));
   }
 
@@ -304,7 +312,7 @@ public final class NodeSteps {
   public Optional<Step> finish(StepList steps, Step kubelet, Scope.Accepted by) {
     HostFacts.Kept donors = state.facts(donor.name()).orElseThrow().kept();
     NodeDns dns = dns();
-    boolean resolver = dns.writesResolvConf() || !dns.clients().isEmpty();
+    boolean resolver = !isPromoted() && (dns.writesResolvConf() || !dns.clients().isEmpty());
     boolean kubeconfig =
         node.controlPlane() && donors.files().getOrDefault(ROOTS_KUBECONFIG, false);
     return resolver || kubeconfig
@@ -316,11 +324,11 @@ public final class NodeSteps {
                     new Action.Finish(
                         donor.name(),
                         host.nodeName(),
-                        dns.writesResolvConf(),
+                        resolver && dns.writesResolvConf(),
                         kubeconfig,
-                        dns.clients(),
+                        resolver ? dns.clients() : List.of(),
                         Optional.of("kubernetes.default.svc." + state.settings().dnsDomain())
-                            .filter(_ -> dns.resolvesServices()),
+                            .filter(_ -> !isPromoted() && dns.resolvesServices()),
                         resolver ? trial(by) : NodeTrial.SKIPPED),
                     resolver
                         ? "the host can then resolve cluster names; written once cluster DNS responds there"
@@ -392,13 +400,22 @@ public final class NodeSteps {
                 names.stream()
                     .filter(name -> !broken.contains(name) && accepted.contains(name))
                     .toList(),
-                state.node(donor.nodeName()).map(Node::taints).orElse(List.of()).stream()
+                state
+                    .node((isPromoted() ? host : donor).nodeName())
+                    .map(Node::taints)
+                    .orElse(List.of())
+                    .stream()
                     .filter(taint -> !Node.isOfCondition(taint))
                     .toList(),
                 trial(by)),
             "the node is ready only when its DaemonSet pods are running"
                 + (by.skipTrial() ? "" : ", and a pod there reaches what pods on its peers do"),
             after);
+  }
+
+  /// Whether the host is a live worker, which has a node's packages, files and settings already.
+  public boolean isPromoted() {
+    return Newcomers.isPromoted(host, state);
   }
 
   private NodeTrial trial(Scope.Accepted by) {
@@ -410,7 +427,7 @@ public final class NodeSteps {
   /// proof: a run that was killed in between finds the node still begun, and comes back here.
   public Optional<Step> servingCertificate(
       StepList steps, Collection<Step> after, boolean approve) {
-    if (!model.kubelet().servingCertificates()) {
+    if (isPromoted() || !model.kubelet().servingCertificates()) {
       return Optional.empty();
     }
     Set<String> addresses = new LinkedHashSet<>(node.to().addresses());

@@ -76,6 +76,9 @@ public final class RemovalCheck {
           new LeftOut(
               leaver.host(), problem.code(), problem.what(), problem.next().then(offline())));
     }
+    if (leavers.demotes()) {
+      return Optional.empty();
+    }
     if (state.facts(leaver.host()).filter(HostFacts::hasEventsEtcd).isPresent()) {
       return Optional.of(
           new LeftOut(

@@ -44,6 +44,7 @@ public final class Siblings {
       state
           .facts(host.name())
           .filter(_ -> controlPlane || Newcomers.isNewWorker(host, state))
+          .filter(_ -> !Newcomers.isPromoted(host, state))
           .map(it -> List.<Object>of(controlPlane, it.osName(), it.architecture(), host.settings()))
           .ifPresent(kind -> alike.computeIfAbsent(kind, _ -> new ArrayList<>()).add(host));
     }

@@ -30,6 +30,7 @@ import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -64,20 +65,17 @@ public final class Removal {
   private final ClusterState state;
   private final Occupancy occupancy;
   private final HostReferences references;
+  private final Map<String, List<String>> images;
   private final RemovalRequest leavers;
   private final LeavingNodes nodes;
   private final RemovalCheck removalCheck;
 
-  private Removal(
-      ClusterSpec spec,
-      ClusterState state,
-      Occupancy occupancy,
-      HostReferences references,
-      RemovalRequest leavers) {
+  private Removal(ClusterSpec spec, RemovalFindings found, RemovalRequest leavers) {
     this.spec = spec;
-    this.state = state;
-    this.occupancy = occupancy;
-    this.references = references;
+    this.state = found.state();
+    this.occupancy = found.occupancy();
+    this.references = found.references();
+    this.images = found.images();
     this.leavers = leavers;
     this.nodes = new LeavingNodes(state, occupancy, leavers);
     this.removalCheck = new RemovalCheck(spec, state, leavers, nodes);
@@ -91,7 +89,11 @@ public final class Removal {
       Occupancy occupancy,
       HostReferences references,
       RemovalRequest leavers) {
-    return new Removal(spec, state, occupancy, references, leavers).plan();
+    return plan(spec, new RemovalFindings(state, occupancy, references), leavers);
+  }
+
+  public static Plan plan(ClusterSpec spec, RemovalFindings found, RemovalRequest leavers) {
+    return new Removal(spec, found, leavers).plan();
   }
 
   /// Hosts that stay and whose files may name those that leave: members of etcd list each other,
@@ -120,10 +122,14 @@ public final class Removal {
     List<LeftOut> leftOut = new ArrayList<>();
     List<RemovedHost> going = new ArrayList<>();
     for (RemovedHost leaver : all) {
+      if (leavers.demotes() && leaver.node().isEmpty()) {
+        continue;
+      }
       removalCheck.of(leaver).ifPresentOrElse(leftOut::add, () -> going.add(leaver));
     }
     BeforeAndAfter beforeAndAfter = BeforeAndAfter.of(spec, state, references, going);
-    LeavingMembers members = new LeavingMembers(beforeAndAfter, leavers.offline());
+    LeavingMembers members =
+        new LeavingMembers(beforeAndAfter, leavers.offline(), leavers.demotes());
     LeavingServers servers = new LeavingServers(beforeAndAfter);
     LeavingPath path = members.path();
     VoterCount count = new VoterCount(beforeAndAfter, leavers, path);
@@ -139,6 +145,18 @@ public final class Removal {
         .obstacle()
         .ifPresent(it -> refusals.add(new Refusal(Code.REMOVAL, it.what(), it.next())));
     EndpointAddress endpoint = new EndpointAddress(beforeAndAfter);
+    if (leavers.demotes()) {
+      Demotion demotion = new Demotion(beforeAndAfter, images);
+      demotion.refusal(fronts).ifPresent(refusals::add);
+      endpoint.refusal().filter(_ -> !leavers.accepted().references()).ifPresent(refusals::add);
+      if (!refusals.isEmpty()) {
+        return refused(refusals, leftOut);
+      }
+      List<Step> steps = demotionSteps(going, demotion, members, servers, fronts);
+      List<Note> notes = new ArrayList<>(endpoint.note().stream().toList());
+      notes.addAll(new RemovalNotes(beforeAndAfter, leavers).all(nodes, servers, count, fronts));
+      return new Plan(steps, List.of(), leftOut, notes, opens(steps));
+    }
     NamingWorkloads workloads =
         new NamingWorkloads(beforeAndAfter, occupancy.dependents().settings(), leavers);
     TiedVolumes volumes = new TiedVolumes(beforeAndAfter, occupancy, leavers);
@@ -183,7 +201,7 @@ public final class Removal {
           .ifPresent(refusals::add);
     }
     stacked(all).ifPresent(refusals::add);
-    if (refusals.isEmpty()) {
+    if (refusals.isEmpty() && !leavers.demotes()) {
       nodes.room(all).ifPresent(refusals::add);
     }
     return refusals;
@@ -236,7 +254,7 @@ public final class Removal {
             .map(Node::name)
             .collect(Collectors.toSet());
     if (state.nodes().stream()
-        .filter(Node::controlPlane)
+        .filter(node -> node.controlPlane() && !RoleChange.isUnfinished(node))
         .allMatch(node -> leaving.contains(node.name()))) {
       return Optional.of(
           new Refusal(
@@ -268,7 +286,7 @@ public final class Removal {
   /// Where an API server asks its own member alone, both leave or none.
   private Optional<Refusal> stacked(List<RemovedHost> all) {
     return EtcdHosts.isExternal(state)
-            || leavers.part() == RemovalRequest.Part.ALL
+            || leavers.part() != RemovalRequest.Part.ETCD
             || all.stream().allMatch(it -> it.member().isEmpty())
         ? Optional.empty()
         : Optional.of(
@@ -276,7 +294,8 @@ public final class Removal {
                 Code.ETCD_STACKED,
                 "with stacked etcd, each API server uses only its local member, so the member can't"
                     + " be removed alone",
-                Next.applyWith("--role all").as("removes the whole control plane")));
+                Next.applyWith("--role control-plane")
+                    .as("removes the control plane with its member; the node stays")));
   }
 
   /// etcd must keep its quorum at every step.
@@ -318,6 +337,33 @@ public final class Removal {
     return steps.all();
   }
 
+  /// Nothing refers to an API server by the time it stops. A stacked member leaves after its API
+  /// server.
+  private List<Step> demotionSteps(
+      List<RemovedHost> going,
+      Demotion demotion,
+      LeavingMembers members,
+      LeavingServers servers,
+      ApiFronts fronts) {
+    if (going.isEmpty()) {
+      return List.of();
+    }
+    StepList steps = new StepList();
+    Map<String, Step> ready = demotion.images(steps);
+    fronts.leave(steps, going, ready, false);
+    announce(steps, going, ready);
+    List<Step> before =
+        going.stream().flatMap(leaver -> StepList.ifAny(ready, leaver.host()).stream()).toList();
+    List<Step> last =
+        Stream.concat(before.stream(), servers.references(steps, before).stream()).toList();
+    last = demotion.stop(steps, last);
+    if (!EtcdHosts.isExternal(state)) {
+      last = members.add(steps, last);
+    }
+    demotion.markWorkers(steps, last);
+    return steps.all();
+  }
+
   /// The load balancer forgets each API server before it is stopped.
   private void announce(StepList steps, List<RemovedHost> going, Map<String, Step> emptied) {
     BalancerHook hook = new BalancerHook(spec, state);
@@ -356,6 +402,7 @@ public final class Removal {
       for (Step step : steps) {
         if (!(step.action() instanceof RemovalAction action && action.fromAfar())) {
           opens.add(step.host());
+          opens.addAll(step.action().others());
         }
       }
     }

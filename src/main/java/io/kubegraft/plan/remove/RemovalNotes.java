@@ -39,7 +39,9 @@ final class RemovalNotes {
       notes.add(power(going));
     }
     count.note().ifPresent(notes::add);
-    notes.addAll(nodes.notes(going));
+    if (!leavers.demotes()) {
+      notes.addAll(nodes.notes(going));
+    }
     if (going.stream().anyMatch(RemovedHost::isKnownElsewhere)) {
       notes.addAll(servers.notes());
       notes.addAll(fronts.notesOnLeaving(leavers.offline()));
@@ -58,16 +60,23 @@ final class RemovalNotes {
     List<String> listed =
         going.stream()
             .map(RemovedHost::host)
-            .filter(host -> spec.host(host).filter(it -> !it.roles().isEmpty()).isPresent())
+            .filter(host ->
+                spec.host(host)
+                    .filter(
+                        it -> leavers.demotes() ? it.is(Role.CONTROL_PLANE) : !it.roles().isEmpty())
+                    .isPresent())
             .toList();
     if (!listed.isEmpty()) {
       notes.add(
           new Note(
               "afterwards, delete "
                   + Many.names(listed)
-                  + (leavers.part() == RemovalRequest.Part.ETCD
-                      ? " from the group etcd of the inventory"
-                      : " from the inventory")
+                  + switch (leavers.part()) {
+                    case ALL -> " from the inventory";
+                    case ETCD -> " from the group etcd of the inventory";
+                    case CONTROL_PLANE ->
+                        " from the group kube_control_plane of the inventory, and list it in kube_node";
+                  }
                   + ": the next apply would add "
                   + (listed.size() == 1 ? "it" : "them")
                   + " again"));

@@ -57,7 +57,9 @@ final class PredictedState {
   }
 
   private void done(Step step) {
-    switch (step.action()) {
+    switch (step.action() instanceof ControlPlaneAction.PromoteWorker promotion
+        ? promotion.join()
+        : step.action()) {
       case Action.Join join -> node(step.host(), join.nodeName(), join.labels(), join.taints());
       case ControlPlaneAction.JoinControlPlane join -> {
         Map<String, String> labels = new HashMap<>(join.labels());

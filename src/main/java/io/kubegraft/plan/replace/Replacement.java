@@ -189,8 +189,10 @@ public final class Replacement {
         growth.steps().stream()
             .anyMatch(step ->
                 step.action() instanceof EtcdAction.Promote
-                    || (step.action() instanceof ControlPlaneAction.JoinControlPlane join
-                        && join.stacked()));
+                    || step.action()
+                        .controlPlaneJoin()
+                        .filter(ControlPlaneAction.JoinControlPlane::stacked)
+                        .isPresent());
     return new RemovalRequest(
         old.names(),
         old.part(),
@@ -264,8 +266,10 @@ public final class Replacement {
 
   /// Those that the inventory gives it and the cluster has.
   private static Set<Role> roles(HostSpec host, ClusterState state) {
-    boolean node = Newcomers.isLiveNode(host, state) && !Newcomers.changesRole(host, state);
+    boolean node = Newcomers.isLiveNode(host, state);
     return host.roles().stream()
+        .map(role ->
+            role == Role.CONTROL_PLANE && Newcomers.isPromoted(host, state) ? Role.WORKER : role)
         .filter(role ->
             (role == Role.ETCD && EtcdHosts.isExternal(state))
                 ? !Newcomers.isNewMember(host, state)

@@ -182,6 +182,7 @@ public final class Donors {
     return node.ready().isHealthy()
         && node.containerRuntime().startsWith("containerd://")
         && !Grafting.isUnfinished(node)
+        && !RoleChange.isUnfinished(node)
         && node.architecture().equals(newcomer.architecture());
   }
 

@@ -25,6 +25,14 @@ public final class Grafting {
         unfinished.add(
             "node " + node.name() + " still has the taint " + KEY + ": its join is not finished");
       }
+      if (RoleChange.isUnfinished(node)) {
+        unfinished.add(
+            "node "
+                + node.name()
+                + " still has the label "
+                + RoleChange.LABEL
+                + ": its role change is not finished");
+      }
     }
     for (EtcdMember member : state.etcd().members()) {
       if (member.learner()) {

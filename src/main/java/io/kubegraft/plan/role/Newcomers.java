@@ -7,6 +7,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Which hosts of the inventory are to become what they are not yet. Always by name, so that the
@@ -19,7 +20,7 @@ public final class Newcomers {
     return where(spec, scope, host -> isNewWorker(host, state));
   }
 
-  /// Control planes that are no node yet, or whose graft was begun and not finished.
+  /// Control planes that are not nodes yet, are still workers, or have an unfinished join.
   public static List<HostSpec> controlPlanes(ClusterSpec spec, ClusterState state, Scope scope) {
     return where(spec, scope, host -> isNewControlPlane(host, state));
   }
@@ -39,7 +40,7 @@ public final class Newcomers {
             isNewWorker(host, state)
                 || isNewControlPlane(host, state)
                 || isNewMember(host, state)
-                || changesRole(host, state));
+                || isHalfDemoted(host, state));
   }
 
   public static boolean isNewWorker(HostSpec host, ClusterState state) {
@@ -47,7 +48,7 @@ public final class Newcomers {
   }
 
   public static boolean isNewControlPlane(HostSpec host, ClusterState state) {
-    return host.is(Role.CONTROL_PLANE) && isNewNode(host, state);
+    return (host.is(Role.CONTROL_PLANE) && isNewNode(host, state)) || isPromoted(host, state);
   }
 
   /// Where kubeadm runs etcd every control plane has a member, whatever the group etcd says.
@@ -55,13 +56,23 @@ public final class Newcomers {
     return host.is(EtcdHosts.role(state)) && !EtcdHosts.hasVoter(host, state);
   }
 
-  /// A worker in service that the inventory makes a control plane.
-  public static boolean changesRole(HostSpec host, ClusterState state) {
+  /// Whether the inventory makes a control plane of a live worker.
+  public static boolean isPromoted(HostSpec host, ClusterState state) {
     return host.is(Role.CONTROL_PLANE)
-        && state
-            .node(host.nodeName())
-            .filter(node -> !node.controlPlane() && !Grafting.isUnfinished(node))
+        && liveNode(host, state)
+            .filter(node -> !node.controlPlane() || RoleChange.isUnfinished(node))
             .isPresent();
+  }
+
+  /// Whether a node has an unfinished role change, and the inventory does not make it a control
+  /// plane.
+  public static boolean isHalfDemoted(HostSpec host, ClusterState state) {
+    return !host.is(Role.CONTROL_PLANE)
+        && liveNode(host, state).filter(RoleChange::isUnfinished).isPresent();
+  }
+
+  private static Optional<Node> liveNode(HostSpec host, ClusterState state) {
+    return state.node(host.nodeName()).filter(node -> !Grafting.isUnfinished(node));
   }
 
   private static boolean isNewNode(HostSpec host, ClusterState state) {
@@ -70,7 +81,7 @@ public final class Newcomers {
 
   /// A node that the inventory names, in service.
   public static boolean isLiveNode(HostSpec host, ClusterState state) {
-    return state.node(host.nodeName()).filter(node -> !Grafting.isUnfinished(node)).isPresent();
+    return liveNode(host, state).isPresent();
   }
 
   /// Control planes in service that the inventory knows, whatever group it has them in.
@@ -79,8 +90,9 @@ public final class Newcomers {
         spec,
         Scope.everything(),
         host ->
-            isLiveNode(host, state)
-                && state.node(host.nodeName()).filter(Node::controlPlane).isPresent());
+            liveNode(host, state)
+                .filter(node -> node.controlPlane() && !RoleChange.isUnfinished(node))
+                .isPresent());
   }
 
   /// The same for workers.
@@ -89,8 +101,7 @@ public final class Newcomers {
         spec,
         Scope.everything(),
         host ->
-            isLiveNode(host, state)
-                && state.node(host.nodeName()).filter(node -> !node.controlPlane()).isPresent());
+            liveNode(host, state).filter(node -> !RoleChange.mayBeControlPlane(node)).isPresent());
   }
 
   private static List<HostSpec> where(ClusterSpec spec, Scope scope, Predicate<HostSpec> rule) {

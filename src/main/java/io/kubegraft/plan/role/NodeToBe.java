@@ -3,14 +3,17 @@ package io.kubegraft.plan.role;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.cluster.host.Tools;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.inventory.Role;
 import io.kubegraft.inventory.Taint;
 import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.step.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// What a newcomer shall be as a node, worker or control plane.
@@ -40,7 +43,9 @@ public record NodeToBe(
       NodeModel model,
       boolean controlPlane,
       ClusterState state) {
-    Stream<String> wished = host.taints().stream().map(NodeToBe::inWords);
+    // A promoted worker keeps its own labels and taints, and gets only those of its new role.
+    boolean promoted = Newcomers.isPromoted(host, state);
+    Stream<String> wished = host.taints().stream().filter(_ -> !promoted).map(NodeToBe::inWords);
     Stream<String> own =
         controlPlane ? ControlPlaneTaints.of(host, donor, state).stream() : Stream.empty();
     return new NodeToBe(
@@ -51,8 +56,19 @@ public record NodeToBe(
         controlPlane,
         HostIdentities.ofDonor(donor, state),
         HostIdentities.ofNewcomer(host, facts, state),
-        host.labels(),
+        promoted ? roleLabels(host, donor, state) : host.labels(),
         Stream.concat(wished, own).distinct().toList());
+  }
+
+  /// A host that still runs workloads must stay a target of their load balancers.
+  private static Map<String, String> roleLabels(HostSpec host, HostSpec donor, ClusterState state) {
+    Map<String, String> labels = new TreeMap<>(state.node(donor.nodeName()).orElseThrow().labels());
+    labels
+        .keySet()
+        .removeIf(key ->
+            !Node.CONTROL_PLANE_LABELS.contains(key)
+                && (host.is(Role.WORKER) || !key.equals(RoleChange.NO_LOAD_BALANCERS)));
+    return labels;
   }
 
   public static NodeToBe of(Graft graft, Graft.AsNode as, ClusterState state) {

@@ -34,7 +34,9 @@ public record RemovalRequest(
   public enum Part {
     ALL,
     /// Its member of etcd; a node stays a node.
-    ETCD
+    ETCD,
+    /// Its control plane, with a stacked etcd member; the node becomes a worker.
+    CONTROL_PLANE
   }
 
   /// What is done only if the operator asks for it.
@@ -55,6 +57,10 @@ public record RemovalRequest(
 
   public RemovalRequest {
     names = names.stream().distinct().sorted().toList();
+  }
+
+  public boolean demotes() {
+    return part == Part.CONTROL_PLANE;
   }
 
   /// Nobody takes their place.
@@ -155,7 +161,8 @@ public record RemovalRequest(
         node,
         member,
         HostIdentities.inCertificates(host),
-        host.roles());
+        host.roles(),
+        !EtcdHosts.isExternal(state));
   }
 
   /// A node that the inventory doesn't have any more.
@@ -165,14 +172,20 @@ public record RemovalRequest(
             .filter(it -> urlHosts(it).anyMatch(node.addresses()::contains))
             .findFirst();
     return leaver(
-        node.name(), node.name(), Optional.of(node), member, List.of(node.name()), Set.of());
+        node.name(),
+        node.name(),
+        Optional.of(node),
+        member,
+        List.of(node.name()),
+        Set.of(),
+        !EtcdHosts.isExternal(state));
   }
 
   /// A member whose host the inventory doesn't have any more. Others go by their host: a member's
   /// name says its place in a list, and the next one may have inherited it.
   private RemovedHost ofMember(EtcdMember member) {
     String name = member.name().isEmpty() ? member.id() : member.name();
-    return leaver(name, name, Optional.empty(), Optional.of(member), List.of(), Set.of());
+    return leaver(name, name, Optional.empty(), Optional.of(member), List.of(), Set.of(), false);
   }
 
   /// @param names by which the inventory, or the cluster, calls it
@@ -182,7 +195,8 @@ public record RemovalRequest(
       Optional<Node> node,
       Optional<EtcdMember> member,
       List<String> names,
-      Set<Role> roles) {
+      Set<Role> roles,
+      boolean stacked) {
     Set<String> identity =
         Stream.of(
                 names.stream(),
@@ -191,13 +205,21 @@ public record RemovalRequest(
             .flatMap(each -> each)
             .map(Addresses::canonical)
             .collect(Collectors.toSet());
-    return new RemovedHost(
-        host,
-        nodeName,
-        part == Part.ALL ? node : Optional.empty(),
-        member,
-        identity,
-        part == Part.ALL ? roles : Set.of(Role.ETCD));
+    return switch (part) {
+      case ALL -> new RemovedHost(host, nodeName, node, member, identity, roles);
+      case ETCD ->
+          new RemovedHost(host, nodeName, Optional.empty(), member, identity, Set.of(Role.ETCD));
+      case CONTROL_PLANE -> {
+        Optional<Node> demoted = node.filter(RoleChange::mayBeControlPlane);
+        yield new RemovedHost(
+            host,
+            nodeName,
+            demoted,
+            member.filter(_ -> stacked),
+            identity,
+            demoted.isPresent() ? Set.of(Role.CONTROL_PLANE) : Set.of());
+      }
+    };
   }
 
   private static Stream<String> urlHosts(EtcdMember member) {

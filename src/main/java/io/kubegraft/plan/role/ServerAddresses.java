@@ -24,7 +24,8 @@ public final class ServerAddresses {
   public static NavigableMap<String, String> byNode(ClusterSpec spec, ClusterState state) {
     NavigableMap<String, String> servers = new TreeMap<>();
     state.nodes().stream()
-        .filter(node -> node.controlPlane() && !Grafting.isUnfinished(node))
+        .filter(node ->
+            node.controlPlane() && !Grafting.isUnfinished(node) && !RoleChange.isUnfinished(node))
         .forEach(
             node -> of(node, spec, state).ifPresent(server -> servers.put(node.name(), server)));
     return servers;

@@ -77,6 +77,11 @@ public sealed interface Action
     return false;
   }
 
+  /// The join by which its host becomes a control plane, whether it is blank or a worker.
+  default Optional<ControlPlaneAction.JoinControlPlane> controlPlaneJoin() {
+    return Optional.empty();
+  }
+
   /// What it does, without what {@link #details} lists.
   default String headline() {
     return inWords();

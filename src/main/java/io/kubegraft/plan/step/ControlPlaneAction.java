@@ -311,6 +311,11 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
+    public Optional<JoinControlPlane> controlPlaneJoin() {
+      return Optional.of(this);
+    }
+
+    @Override
     public String inWords() {
       return "kubeadm join as control plane through "
           + endpoint
@@ -366,6 +371,52 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public List<String> others() {
       return List.of(donor);
+    }
+  }
+
+  /// Makes a live worker a control plane. It keeps its Node, its kubelet's identity and its pods.
+  ///
+  /// @param join its labels and taints are those that mark a control plane
+  /// @param detour host:port of the API server that the node uses while it has no local proxy
+  /// @param kubeletServer the URL that its kubelet uses afterwards
+  /// @param ownNames names of the API that every host of this cluster resolves to itself
+  record PromoteWorker(
+      JoinControlPlane join, String detour, String kubeletServer, List<String> ownNames)
+      implements ControlPlaneAction {
+    public PromoteWorker {
+      ownNames = List.copyOf(ownNames);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling("promote-worker", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public boolean restartsKubelet() {
+      return true;
+    }
+
+    @Override
+    public Optional<JoinControlPlane> controlPlaneJoin() {
+      return Optional.of(join);
+    }
+
+    @Override
+    public String inWords() {
+      return "promote the worker to a control plane"
+          + (join.stacked() ? " with an etcd member" : "")
+          + "; its pods keep running";
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return join.writes();
+    }
+
+    @Override
+    public List<String> others() {
+      return join.others();
     }
   }
 

@@ -57,6 +57,7 @@ public enum Phase {
   STAYING_API_SERVERS("Remaining API servers", false),
   ETCD_REMOVAL("Remove from etcd", false),
   REFERENCES("Configuration that refers to removed hosts", true),
+  DEMOTE("Demote to workers", false),
   DELETE("Delete", true),
   CLEAN("Clean the hosts", true);
 

@@ -11,6 +11,8 @@ import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a step does to take a host out of the cluster, or out of etcd.
 public sealed interface RemovalAction extends Action {
@@ -147,6 +149,70 @@ public sealed interface RemovalAction extends Action {
     @Override
     public String inWords() {
       return "stop the kubelet and the control plane";
+    }
+  }
+
+  /// Removes the control plane from a node that stays, and connects the node to the other ones.
+  ///
+  /// @param kubeletServer the URL at which workers reach the API
+  /// @param proxy the local proxy that serves this URL, if workers have one
+  /// @param certificates kubeadm's certificates directory
+  record Demote(
+      String nodeName,
+      String kubeletServer,
+      Optional<Action.AddLocalProxy> proxy,
+      String certificates)
+      implements RemovalAction {
+    @Override
+    public Handling handling() {
+      return new Handling("demote", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public boolean nodeStays() {
+      return true;
+    }
+
+    @Override
+    public boolean restartsKubelet() {
+      return true;
+    }
+
+    @Override
+    public String inWords() {
+      return "stop the control plane and delete its keys; "
+          + proxy.map(it -> it.inWords() + "; ").orElse("")
+          + "point the kubelet to "
+          + kubeletServer;
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return Stream.concat(
+              proxy.stream().flatMap(it -> it.writes().stream()),
+              Stream.of(
+                  new PlannedFile(
+                      "/etc/kubernetes/kubelet.conf", "kubegraft", "server: " + kubeletServer, 0)))
+          .toList();
+    }
+  }
+
+  /// Removes the labels and taints of a control plane from a node.
+  record MarkWorker(String nodeName) implements RemovalAction {
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "mark-worker", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public boolean nodeStays() {
+      return true;
+    }
+
+    @Override
+    public String inWords() {
+      return "remove the control plane labels and taints from node " + nodeName;
     }
   }
 

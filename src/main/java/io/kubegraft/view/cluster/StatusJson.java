@@ -149,7 +149,7 @@ public final class StatusJson {
   private static ObjectNode host(Derived.OnHost found) {
     ObjectNode node = Json.object();
     switch (found) {
-      case Derived.OnHost.NotSeen(String why) -> node.put("unreachable", why);
+      case Derived.OnHost.NotSeen(String why, _) -> node.put("unreachable", why);
       case Derived.OnHost.Files files -> {
         node.set("upstreams", Json.array(files.upstreams()));
         files.kubeletServer().ifPresent(server -> node.put("kubeletServer", server));

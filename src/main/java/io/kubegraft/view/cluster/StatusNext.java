@@ -50,7 +50,8 @@ final class StatusNext {
               .as("fixes what is outdated there, before new hosts join"));
     } else if (!status.drifts().isEmpty() || !status.unfinished().isEmpty()) {
       all.add(Next.kubegraft("apply").as("fixes what is outdated or unfinished"));
-    } else if (!down.isEmpty() || status.diagnoses().stream().anyMatch(it -> !it.reinstalled())) {
+    } else if (!down.isEmpty()
+        || status.diagnoses().stream().anyMatch(it -> it.kind() == NodeDiagnosis.Kind.FAULT)) {
       all.add(
           Next.kubegraft("apply")
               .as("starts stopped kubelets, including those with an expired certificate"));

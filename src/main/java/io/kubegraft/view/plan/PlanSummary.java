@@ -41,7 +41,7 @@ public record PlanSummary(
         plan.newcomers().size(),
         new Roles(
             hosts(plan, Action.Join.class::isInstance),
-            hosts(plan, ControlPlaneAction.JoinControlPlane.class::isInstance),
+            hosts(plan, action -> action.controlPlaneJoin().isPresent()),
             hosts(plan, PlanSummary::addsMember)),
         plan.changed().size(),
         plan.leavers().size(),
@@ -88,11 +88,15 @@ public record PlanSummary(
 
   private static boolean addsMember(Action action) {
     return action instanceof EtcdAction.AddLearner
-        || (action instanceof ControlPlaneAction.JoinControlPlane join && join.stacked());
+        || action
+            .controlPlaneJoin()
+            .filter(ControlPlaneAction.JoinControlPlane::stacked)
+            .isPresent();
   }
 
   private static boolean leaves(Action action, boolean asControlPlane) {
     return switch (action) {
+      case RemovalAction.Demote _ -> asControlPlane;
       case RemovalAction.DeleteNode node -> node.controlPlane() == asControlPlane;
       case RemovalAction.ForgetNode node -> node.controlPlane() == asControlPlane;
       default -> false;

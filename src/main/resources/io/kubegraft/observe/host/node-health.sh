@@ -19,6 +19,7 @@ for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki/* /etc/kubernetes/
   [ ! -e "$path" ] || echo 'configured yes'
 done
 echo "addresses $(ip -o address show 2>/dev/null | sed -n 's/.* inet6\{0,1\} \([^/ ]*\).*/\1/p' | tr '\n' ' ')"
+echo "uuid $(cat /sys/class/dmi/id/product_uuid 2>/dev/null)"
 for path in /var/lib/kubelet /var/lib/containerd /var/log; do
   df -Pk "$path" 2>/dev/null | tail -n +2 | { read -r _ _ _ free _ mount && [ "$free" -lt 16384 ] && echo "full $mount"; }
   # File systems without a fixed number of inodes report a total of 0.

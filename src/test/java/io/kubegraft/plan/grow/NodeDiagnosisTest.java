@@ -34,11 +34,21 @@ class NodeDiagnosisTest {
           "",
           "",
           "",
-          "",
+          "4c4c4544-0001",
           Instant.EPOCH);
 
   private static Optional<NodeDiagnosis> diagnose(
       String kubelet, String containerd, boolean configured, String address, String full) {
+    return diagnose(kubelet, containerd, configured, address, full, "4C4C4544-0001");
+  }
+
+  private static Optional<NodeDiagnosis> diagnose(
+      String kubelet,
+      String containerd,
+      boolean configured,
+      String address,
+      String full,
+      String uuid) {
     return NodeDiagnosis.of(
         "n1",
         NODE,
@@ -48,7 +58,8 @@ class NodeDiagnosisTest {
             Optional.empty(),
             configured,
             List.of("127.0.0.1", address),
-            Optional.of(full).filter(mount -> !mount.isEmpty())));
+            Optional.of(full).filter(mount -> !mount.isEmpty()),
+            uuid));
   }
 
   @ParameterizedTest
@@ -58,7 +69,7 @@ class NodeDiagnosisTest {
     "activating, active, true, 10.0.0.1, '', fails at startup: swap is on, restart kubelet",
     "inactive, active, true, 10.0.0.1, '', kubelet is stopped, enable --now kubelet",
     "missing, active, true, 10.0.0.1, '', kubelet.service is missing, copy the unit",
-    "missing, missing, false, 10.0.0.1, '', reinstalled, kubegraft replace n1 n1 --offline",
+    "missing, missing, false, 10.0.0.1, '', reinstalled, kubegraft apply",
     "missing, missing, false, 10.0.0.9, '', does not have the node, check ansible_host"
   })
   void theRootCauseIsNamedAndNotItsSymptom(
@@ -94,5 +105,21 @@ class NodeDiagnosisTest {
         .containsExactly(Code.NODE_REINSTALLED);
     assertThat(NodeDiagnosis.addTo(empty, failing).nothingToDo()).isTrue();
     assertThat(NodeDiagnosis.addTo(empty, failing).notes()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.1, 4C4C4544-0001, REINSTALLED",
+    "10.0.0.1, '', REINSTALLED",
+    "10.0.0.1, 4c4c4544-0002, UNKNOWN_MACHINE",
+    "10.0.0.9, 4c4c4544-0001, UNKNOWN_MACHINE"
+  })
+  void anotherMachineAtTheAddressIsNotTakenForTheNode(
+      String address, String uuid, NodeDiagnosis.Kind kind) {
+    NodeDiagnosis diagnosis =
+        diagnose("missing", "missing", false, address, "", uuid).orElseThrow();
+    assertThat(diagnosis.kind()).isEqualTo(kind);
+    assertThat(NodeDiagnosis.addTo(Plan.refused(List.of()), List.of(diagnosis)).nothingToDo())
+        .isFalse();
   }
 }
