@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param unread why a host that was asked did not tell, by inventory name
 /// @param endpoint empty where nothing was read of it
 /// @param free what pods have not requested on each worker that is to be promoted, by node name
+/// @param systemImages of the Deployments in kube-system
 public record Prerequisites(
     PodNetwork network,
     List<RefusedWrite> refused,
@@ -23,10 +24,18 @@ public record Prerequisites(
     Map<String, NodeSetup> setups,
     Map<String, String> unread,
     Optional<EndpointUse> endpoint,
-    Map<String, Resources> free) {
+    Map<String, Resources> free,
+    List<String> systemImages) {
   public static final Prerequisites NONE =
       new Prerequisites(
-          PodNetwork.UNKNOWN, List.of(), List.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
+          PodNetwork.UNKNOWN,
+          List.of(),
+          List.of(),
+          Map.of(),
+          Map.of(),
+          Optional.empty(),
+          Map.of(),
+          List.of());
 
   public Prerequisites {
     refused = List.copyOf(refused);
@@ -34,6 +43,7 @@ public record Prerequisites(
     setups = Map.copyOf(setups);
     unread = Map.copyOf(unread);
     free = Map.copyOf(free);
+    systemImages = List.copyOf(systemImages);
   }
 
   public Optional<NodeSetup> setup(String host) {

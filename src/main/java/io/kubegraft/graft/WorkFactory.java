@@ -27,6 +27,7 @@ import io.kubegraft.graft.controlplane.LiveControlPlanes;
 import io.kubegraft.graft.controlplane.LocalProxyStart;
 import io.kubegraft.graft.controlplane.OutdatedMark;
 import io.kubegraft.graft.controlplane.ProxyUpstreams;
+import io.kubegraft.graft.controlplane.RenewalSlot;
 import io.kubegraft.graft.controlplane.SharedFiles;
 import io.kubegraft.graft.controlplane.WorkerMark;
 import io.kubegraft.graft.controlplane.WorkerPromotion;
@@ -45,6 +46,7 @@ import io.kubegraft.graft.etcd.MemberRebuild;
 import io.kubegraft.graft.etcd.MemberReload;
 import io.kubegraft.graft.etcd.MemberRemoval;
 import io.kubegraft.graft.etcd.MemberUpgrade;
+import io.kubegraft.graft.etcd.NetworkStoreWork;
 import io.kubegraft.graft.etcd.StackedMember;
 import io.kubegraft.graft.etcd.V2Shutdown;
 import io.kubegraft.graft.host.Preparation;
@@ -339,6 +341,10 @@ public final class WorkFactory {
           new LearnerJoin(host, cluster.etcd(), learner, new InboundCheck(fleet, learner));
       case EtcdAction.Promote promote -> new LearnerPromote(host, cluster.etcd(), promote);
       case EtcdAction.TakeBack member -> new StackedMember(host, cluster.etcd(), member);
+      case EtcdAction.NetworkCertificate link -> NetworkStoreWork.certificate(host, link);
+      case EtcdAction.NetworkFiles files -> NetworkStoreWork.files(host, files);
+      case EtcdAction.NetworkEndpoints endpoints ->
+          NetworkStoreWork.endpoints(cluster.api(), endpoints);
       case EtcdAction.PeerList peers -> new EtcdPeerList(host, peers);
     };
   }
@@ -366,6 +372,8 @@ public final class WorkFactory {
               promotion,
               controlPlaneJoin(planes, host, promotion.join()),
               address -> OwnNames.resolve(host, promotion.ownNames(), address));
+      case ControlPlaneAction.RenewalSlot slot ->
+          new RenewalSlot(host, slot.others().stream().map(fleet::host).toList());
       case ControlPlaneAction.UpdateApiServer server ->
           new ApiServerUpdate(cluster.api(), planes, host, server);
       case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);

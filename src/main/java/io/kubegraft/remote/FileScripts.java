@@ -49,9 +49,14 @@ final class FileScripts {
         chcon "$(matchpathcon -n "$f")" "$t"
       fi
     fi
-    sync "$t" 2>/dev/null || sync
+    # Before coreutils 8.24, sync ignores its arguments and flushes every disk.
+    case $(sync --help 2>&1) in
+      *FILE*) flush() { sync "$1" 2>/dev/null || sync; } ;;
+      *) flush() { dd if=/dev/null of="$2" conv=notrunc,fsync 2>/dev/null || sync; } ;;
+    esac
+    flush "$t" "$t"
     mv -f -- "$t" "$f"
-    sync "${d:-/}" 2>/dev/null || sync
+    flush "${d:-/}" "$f"
     """
         .formatted(
             title(path),

@@ -155,7 +155,11 @@ final class Effects {
 
   private List<Runnable> ofEtcd(EtcdAction action) {
     return switch (action) {
-      case EtcdAction.Preflight _ -> List.of(Effects::nothing);
+      case EtcdAction.Preflight _,
+          EtcdAction.NetworkCertificate _,
+          EtcdAction.NetworkFiles _,
+          EtcdAction.NetworkEndpoints _ ->
+          List.of(Effects::nothing);
       case EtcdAction.Snapshot _ -> List.of(() -> cluster.snapshots++);
       case EtcdAction.Certificates _ -> List.of(() -> host.etcdCertificates = true);
       case EtcdAction.CopyEtcd _ -> List.of(() -> host.etcdFiles = true);
@@ -207,6 +211,7 @@ final class Effects {
   private List<Runnable> ofControlPlane(ControlPlaneAction action) {
     return switch (action) {
       case ControlPlaneAction.Balancer _,
+          ControlPlaneAction.RenewalSlot _,
           ControlPlaneAction.KeepalivedPeers _,
           ControlPlaneAction.ShareAddress _ ->
           List.of(Effects::nothing);

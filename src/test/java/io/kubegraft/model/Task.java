@@ -69,9 +69,9 @@ record Task(
     Runnable reached) {
   static final Eviction EVICTION = new Eviction(false, false, 300);
   private static final UpgradeWorld FOLDER =
-      new UpgradeWorld("v1.30.1")
+      new UpgradeWorld("v1.26.1")
           .has(
-              IntStream.rangeClosed(30, 37)
+              IntStream.rangeClosed(26, 37)
                   .mapToObj(minor -> "v1." + minor + ".3")
                   .toArray(String[]::new))
           .withOldCompanions();
@@ -182,7 +182,7 @@ record Task(
         });
   }
 
-  private static void hasItsRoles(ModelCluster cluster, Machine host) {
+  static void hasItsRoles(ModelCluster cluster, Machine host) {
     boolean controlPlane = host.roles.contains(Role.CONTROL_PLANE);
     assertThat(List.of(host.registered, host.isControlPlane(), cluster.memberOn(host).isPresent()))
         .as("%s is a node, a control plane, a member", host.name)
@@ -328,8 +328,8 @@ record Task(
 
   static Task upgrade(Random random) {
     ModelCluster cluster = ModelCluster.of(random, false);
-    int from = 30 + random.nextInt(6);
-    int last = Math.clamp(from + random.nextInt(5), 31, 37);
+    int from = 26 + random.nextInt(10);
+    int last = Math.clamp(from + random.nextInt(5), 27, 37);
     // The folder has the third patch release of each: from the fifth that is a way back.
     cluster.version = cluster.kubeProxy = "v1." + from + (random.nextBoolean() ? ".1" : ".5");
     boolean oldCompanions = from < 35 && random.nextInt(3) > 0;

@@ -485,7 +485,8 @@ class ClusterAdmissionTest {
             setups,
             unread,
             endpoint,
-            Map.of());
+            Map.of(),
+            List.of());
     Plan plan = Planner.plan(spec, cluster.state(), cluster.models().with(found), scope);
     assertThat(plan.refusals()).hasSize(refused.size() + falseMembers.size());
     return plan;

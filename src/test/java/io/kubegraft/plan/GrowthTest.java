@@ -7,13 +7,18 @@ import static io.kubegraft.plan.Plans.joining;
 import static io.kubegraft.plan.Plans.learner;
 import static io.kubegraft.plan.Plans.step;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.kubegraft.cluster.Prerequisites;
 import io.kubegraft.cluster.host.HostFacts;
+import io.kubegraft.cluster.node.DaemonSet;
 import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.host.Mend;
 import io.kubegraft.plan.host.Sample;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.ControlPlaneAction;
@@ -22,6 +27,7 @@ import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import java.util.ArrayList;
@@ -30,6 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Control planes and etcd members that join a live cluster.
 class GrowthTest {
@@ -586,18 +594,61 @@ class GrowthTest {
   }
 
   @Test
-  void aLiveWorkerIsNotMadeAControlPlaneAndTheOthersGoOn() {
-    cluster.node("k8s-node2", 12, Map.of(), List.of());
+  void aLiveWorkerIsPromotedWithItsOwnFilesAndKubelet() {
+    liveWorker();
     Plan plan = plan("3-add-control-plane.ini");
 
+    assertThat(plan.leftOut()).isEmpty();
+    assertThat(
+            plan.steps().stream()
+                .filter(step -> step.host().equals("k8s-node2"))
+                .map(step -> step.action().kind()))
+        .contains("shared", "promote-worker", "verify")
+        .doesNotContain("files", "runtime", "join", "kubelet", "proxy", "drain");
+    assertThat(Plans.before(plan, "join/k8s-node3")).contains("promote-worker/k8s-node2");
+  }
+
+  @Test
+  void aWorkerWithoutRoomForAControlPlaneIsSkippedAndTheOthersGoOn() {
+    liveWorker();
+    Prerequisites none = Prerequisites.NONE;
+    Prerequisites full =
+        new Prerequisites(
+            none.network(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of("k8s-node2", new Resources(549, 1L << 30, 50)),
+            List.of());
+    Plan plan =
+        Planner.plan(
+            Specs.example("3-add-control-plane.ini"),
+            cluster.state(),
+            cluster.models().with(full),
+            Scope.everything());
+
     assertThat(plan.leftOut())
-        .singleElement()
-        .satisfies(left -> {
-          assertThat(left.host()).isEqualTo("k8s-node2");
-          assertThat(left.next().inWords(Operator.unknown()))
-              .contains("kubegraft remove k8s-node2");
-        });
+        .extracting(LeftOut::host, LeftOut::code)
+        .containsExactly(tuple("k8s-node2", Code.NO_ROOM));
     assertThat(plan.newcomers()).containsExactly("k8s-node3");
+  }
+
+  @Test
+  void anInterruptedRoleChangeThatTheInventoryDoesNotWantIsNamed() {
+    cluster.node("k8s-node5", 15, Map.of(RoleChange.LABEL, ""), List.of());
+
+    assertThat(plan("1-start.ini").leftOut())
+        .singleElement()
+        .satisfies(left ->
+            assertThat(left.next().inWords(Operator.unknown()))
+                .contains("remove k8s-node5 --role control-plane"));
+  }
+
+  private void liveWorker() {
+    cluster.node("k8s-node2", 12, Map.of(), List.of());
+    cluster.seen("k8s-node2", 12, facts -> facts.kubeletCa = Optional.of(Sample.CA));
   }
 
   @Test
@@ -894,5 +945,32 @@ class GrowthTest {
 
   private static List<String> idsOf(Plan plan, String host) {
     return plan.steps().stream().filter(step -> step.host().equals(host)).map(Step::id).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"calico-node, /etc/calico/certs, true", "cilium, /etc/cilium/certs, false"})
+  void aPodNetworkInEtcdGetsCertificatesAndFollowsTheMembers(
+      String name, String directory, boolean hostFiles) {
+    cluster.daemonSets.add(
+        new DaemonSet(
+            "kube-system",
+            name,
+            Map.of(),
+            List.of(),
+            List.of(new DaemonSet.Toleration("", "Exists", "", "")),
+            Set.of("agent:1"),
+            Set.of(directory),
+            1));
+    cluster.nodes.remove("k8s-node6");
+    cluster.seen("k8s-node6", 16);
+    Plan plan = plan("4-add-etcd.ini");
+
+    assertThat(plan.leftOut()).isEmpty();
+    assertThat(Plans.before(plan, "join/k8s-node6"))
+        .contains("etcd-certificates/k8s-node6", "network-certificate/k8s-node6");
+    assertThat(Plans.before(plan, "network-etcd/k8s-node1")).contains("promote/k8s-node3");
+    assertThat(Plans.before(plan, "network-etcd/k8s-node1").contains("network-files/k8s-node6"))
+        .isEqualTo(hostFiles);
+    assertThat(Plans.before(plan, "kubeadm-config/k8s-node1")).contains("network-etcd/k8s-node1");
   }
 }

@@ -317,13 +317,13 @@ final class PlannerTest {
 
   @Test
   void aClusterOlderOrNewerThanAnyThatWasRunIsToldOnceAndGoesOn() {
-    for (String version : List.of("v1.19.16", "v1.21.0", "v1.26.6", "v1.29.15", "v1.38.0")) {
+    for (String version : List.of("v1.19.16", "v1.21.0", "v1.27.16", "v1.29.15", "v1.38.0")) {
       cluster.version = version;
       cluster.donor("k8s-node4").seen("k8s-node6", 16);
       Plan plan = plan(Specs.example("2-add-worker.ini"));
       assertThat(plan.notes().stream().map(Note::text).filter(it -> it.contains(version)))
           .singleElement()
-          .satisfies(text -> assertThat(text).contains("1.20 and 1.30 to 1.37"));
+          .satisfies(text -> assertThat(text).contains("1.20, 1.26 and 1.30 to 1.37"));
       assertThat(plan.steps()).isNotEmpty();
     }
   }
@@ -671,11 +671,26 @@ final class PlannerTest {
   }
 
   @Test
-  void aMachineIdOfALiveNodeIsAClone() {
+  void aCloneWithItsOwnUuidJoinsWithANoteExceptWithWeave() {
     cluster.seen("k8s-node6", Sample.facts(facts -> facts.machineId = Clusters.machineId(14)));
+    Plan plan = plan(Specs.example("2-add-worker.ini"));
+    assertThat(plan.newcomers()).containsExactly("k8s-node6");
+    assertThat(plan.notes())
+        .extracting(Note::text)
+        .anyMatch(it -> it.contains("machine ID of k8s-node4"));
+
+    cluster.daemonSets.add(
+        new DaemonSet(
+            "kube-system",
+            "weave-net",
+            Map.of(),
+            List.of(),
+            List.of(),
+            Set.of("weave:1"),
+            Set.of(),
+            1));
     assertThat(plan(Specs.example("2-add-worker.ini")).leftOut().getFirst().what())
-        .contains("machine-id")
-        .contains("k8s-node4");
+        .contains("k8s-node4", "Weave Net");
   }
 
   @Test
@@ -811,8 +826,8 @@ final class PlannerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/etc/calico/certs", "/etc/cilium/certs"})
-  void aNetworkThatKeepsItsStateInEtcdLeavesTheNewcomerOut(String certificates) {
+  @ValueSource(strings = {"/etc/ssl/etcd/ssl", "/etc/calico/certs/key.pem"})
+  void aDaemonSetThatNeedsOtherEtcdCertificatesLeavesTheNewcomerOut(String certificates) {
     cluster.seen("k8s-node6", 16);
     cluster.daemonSets.add(
         new DaemonSet(
@@ -873,7 +888,7 @@ final class PlannerTest {
         Sample.facts(facts -> {
           facts.hostname = "k8s-node7";
           facts.machineId = Clusters.machineId(16);
-          facts.productUuid = "uuid-17";
+          facts.productUuid = "uuid-16";
           facts.addresses = Set.of("10.200.70.17");
         }));
     ClusterSpec spec =

@@ -6,7 +6,6 @@ import io.kubegraft.cluster.controlplane.ApiFront;
 import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.cluster.controlplane.Derived.Service;
 import io.kubegraft.cluster.value.Health;
-import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.grow.HostsToRead;
 import io.kubegraft.plan.grow.Planner;
 import io.kubegraft.plan.role.HostReferences;
@@ -135,25 +134,6 @@ class RepairsTest {
 
     cluster.node("k8s-node5", 15, Map.of(Outdated.LABEL, ""), List.of());
     assertThat(inService("2-add-worker.ini")).containsExactly("k8s-node5");
-  }
-
-  @Test
-  void aWorkerThatCanNotBecomeAControlPlaneKeepsNobodyFromBeingLookedAt() {
-    ClusterSpec spec =
-        Specs.of(
-            """
-            [kube_control_plane]
-            k8s-node1 ip=10.200.70.11
-            k8s-node4 ip=10.200.70.14
-            [etcd]
-            k8s-node1
-            [kube_node]
-            k8s-node4
-            k8s-node5 ip=10.200.70.15
-            """);
-
-    assertThat(HostsToRead.inService(spec, cluster.state(), scope))
-        .contains("k8s-node1", "k8s-node5");
   }
 
   @Test

@@ -405,7 +405,7 @@ class UpgradeCompanionsTest {
       delimiter = '|',
       value = {
         "quay.io/calico/node:v3.28.1 | Calico 3.28 is not upgraded, and upstream tests it"
-            + " with no Kubernetes newer than 1.32",
+            + " with no Kubernetes newer than 1.30: upgrade it first, or stop at 1.30",
         "quay.io/cilium/cilium:v1.18.6@sha256:ab | Cilium 1.18 is not upgraded, and upstream tests",
         "quay.io/cilium/cilium:v1.20.1 | Cilium 1.20 is not upgraded; check whether it"
             + " supports Kubernetes 1.36",

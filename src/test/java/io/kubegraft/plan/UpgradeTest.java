@@ -477,8 +477,7 @@ class UpgradeTest {
   @Test
   void aClusterThatIsTooOldIsToldHowFarItMustComeFirst() {
     assertRefused(
-        new UpgradeWorld("v1.29.9").has("v1.30.3", "v1.31.4", "v1.32.3").plan("1.32"),
-        "upgrades to 1.31 and newer");
+        new UpgradeWorld("v1.25.9").has("v1.26.3").plan("1.26"), "upgrades clusters from 1.26 on");
   }
 
   @Test

@@ -122,7 +122,7 @@ class RolesIT {
         .forEach(host -> assertIsWorker(lab, host));
     Kubegraft kubegraft = new Kubegraft(lab, here);
     assertThat(kubegraft.run("status", "--deep", "-i", inventory).mustBeOk())
-        .contains(controlPlanes.size() + " of " + controlPlanes.size())
+        .contains(controlPlanes.size() == 1 ? "the only voter is up" : "3 of 3 voters are up")
         .containsPattern("Drift: +none found");
     kubegraft.run("plan", "--detailed-exitcode", "-i", inventory).mustBeOk();
   }

@@ -51,8 +51,6 @@ import picocli.CommandLine.Spec;
       "  kubegraft remove k8s-node3 --offline -i inventory.ini",
       "  # Turn a control plane into a worker",
       "  kubegraft remove k8s-node3 --role control-plane -i inventory.ini",
-      "  # Remove only the etcd member of a host; its node stays",
-      "  kubegraft remove k8s-node3 --role etcd -i inventory.ini"
     })
 public final class RemoveCommand implements Callable<Integer>, PlanningCommand {
   @Parameters(

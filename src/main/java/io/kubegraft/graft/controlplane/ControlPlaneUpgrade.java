@@ -24,7 +24,6 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.ControlPlane;
 import io.kubegraft.plan.upgrade.KubeadmFlags;
-import io.kubegraft.plan.upgrade.UpgradePath;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
@@ -136,7 +135,7 @@ public final class ControlPlaneUpgrade implements Work {
     }
     Thread showing = Thread.ofVirtual().start(this::show);
     try {
-      if (minor().compareTo(UpgradePath.BORROWS_KUBEADM) < 0) {
+      if (minor().compareTo(UpgradeAction.FIRST_BY_KUBEADM) < 0) {
         new ManifestUpgrade(api, planes, host, action).run(progress);
         configure(action.version());
       } else {

@@ -107,6 +107,11 @@ public final class HostRepair {
     }
     return mend instanceof Mend.InstallTools tools
         ? Next.on(host.name(), tools.byHand())
+            .then(
+                tools.manager().equals("yum")
+                    ? Next.words(
+                        "on CentOS 7, first point /etc/yum.repos.d to vault.centos.org: its mirrors are shut down")
+                    : Next.none())
         : Next.none();
   }
 

@@ -24,6 +24,9 @@ final class HostDns {
   private static final List<String> HOOKS =
       List.of("/etc/dhcp/dhclient-exit-hooks.d/zdnsupdate", "/etc/dhcp/dhclient.d/zdnsupdate.sh");
 
+  /// Where Kubespray up to v2.23 put what is now a drop-in.
+  private static final String OLD_RESOLVED = "/etc/systemd/resolved.conf";
+
   private final Host donor;
   private final Host newcomer;
   private final Finish action;
@@ -60,6 +63,7 @@ final class HostDns {
 
   String donors(DnsClient client) {
     return text(donor, client.file())
+        .or(() -> client == DnsClient.RESOLVED ? text(donor, OLD_RESOLVED) : Optional.empty())
         .orElseThrow(() ->
             new StepException(
                 Code.NODE_FILE,
@@ -82,7 +86,7 @@ final class HostDns {
                 .filter(path -> !path.equals(DnsClient.DHCLIENT.file()))
                 .toList());
     texts.forEach((path, text) -> {
-      FileMode mode = donor.modeOf(path);
+      FileMode mode = text(donor, path).isPresent() ? donor.modeOf(path) : FileMode.root("644");
       newcomer.write(path, text.getBytes(StandardCharsets.UTF_8), FileMode.root(mode.mode()));
     });
   }

@@ -23,12 +23,10 @@ public record DetachedScript(Host host, String name, Script script) {
     String path = "/var/lib/kubegraft/" + name + "-unit.sh";
     host.write(path, script.text().getBytes(StandardCharsets.UTF_8), FileMode.root("600"));
     host.must(
-        """
-        # run the unit kubegraft-%2$s
-        systemd-run --quiet %1$s --collect --unit kubegraft-%2$s /bin/sh %3$s ||
-          { journalctl -u kubegraft-%2$s -n 10 --no-pager -o cat >&2; exit 1; }
-        """
-            .formatted(option, name, path),
+        Script.of("run the unit kubegraft-" + name, "graft/step/detached.sh")
+            .with("unit", "kubegraft-" + name)
+            .with("path", path)
+            .with("option", option),
         limit);
   }
 }

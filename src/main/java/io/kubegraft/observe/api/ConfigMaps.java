@@ -9,6 +9,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +140,18 @@ public final class ConfigMaps {
   /// Changes kube-proxy's kubeconfig.
   public void changeKubeProxy(UnaryOperator<String> change) {
     changeText("kube-system", "kube-proxy", "kubeconfig.conf", change);
+  }
+
+  /// Changes each entry of a ConfigMap, if it exists.
+  ///
+  /// @param change gets the key and the text
+  public void changeEach(String namespace, String name, BinaryOperator<String> change) {
+    var map = client.configMaps().inNamespace(namespace).withName(name).get();
+    if (map != null) {
+      FromApi.orEmpty(map.getData())
+          .keySet()
+          .forEach(key -> changeText(namespace, name, key, text -> change.apply(key, text)));
+    }
   }
 
   private void changeText(String namespace, String name, String key, UnaryOperator<String> change) {

@@ -49,6 +49,30 @@ public final class Rollout {
                         Map.of("metadata", Map.of("annotations", Map.of(REASON, reason)))))));
   }
 
+  /// Restarts a Deployment in the same namespace for the same reason, if it exists.
+  ///
+  /// @param variables new values for those environment variables that have a literal value
+  public void restartController(String deployment, String reason, Map<String, String> variables) {
+    writes.to(
+        "Deployment " + namespace + "/" + deployment,
+        Next.kubectl("-n " + namespace + " get deployment " + deployment + " -o yaml"),
+        () -> {
+          var resource = once.apps().deployments().inNamespace(namespace).withName(deployment);
+          if (resource.get() != null) {
+            resource.edit(found -> {
+              var template = found.getSpec().getTemplate();
+              template.getMetadata().getAnnotations().put(REASON, reason);
+              template.getSpec().getContainers().stream()
+                  .flatMap(container -> container.getEnv().stream())
+                  .filter(variable ->
+                      variable.getValue() != null && variables.containsKey(variable.getName()))
+                  .forEach(variable -> variable.setValue(variables.get(variable.getName())));
+              return found;
+            });
+          }
+        });
+  }
+
   /// What keeps the rollout from being complete. Pods of nodes that are not Ready are not waited
   /// for: they start anew with their node.
   public Optional<String> missing(String reason) {

@@ -1,5 +1,6 @@
 package io.kubegraft.observe.api;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubegraft.cluster.rolling.Occupancy;
@@ -172,5 +173,19 @@ public final class Workloads {
 
   private static Replicas replicas(@Nullable Integer ready, @Nullable Integer wanted) {
     return new Replicas(ready == null ? 0 : ready, wanted == null ? 0 : wanted);
+  }
+
+  /// The images of the Deployments in kube-system.
+  public List<String> systemImages() {
+    return Pages.of(
+            client.apps().deployments().inNamespace("kube-system"),
+            it -> it.getSpec().getTemplate().getSpec())
+        .stream()
+        .flatMap(
+            pod -> Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()))
+        .map(Container::getImage)
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

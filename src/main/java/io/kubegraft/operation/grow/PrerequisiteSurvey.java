@@ -73,6 +73,9 @@ public final class PrerequisiteSurvey {
       Future<List<String>> falseMembers =
           threads.submit(
               () -> controlPlanes ? cluster.api().staticPods().falseMembers() : List.of());
+      Future<List<String>> images =
+          threads.submit(
+              () -> joining.isEmpty() ? List.of() : cluster.api().workloads().systemImages());
       Future<Optional<EndpointUse>> endpoint =
           threads.submit(() ->
               controlPlanes || state.api().servers().size() > 1
@@ -103,7 +106,8 @@ public final class PrerequisiteSurvey {
                       newcomers.stream()
                           .filter(host -> Newcomers.isPromoted(host, state))
                           .map(HostSpec::nodeName)
-                          .collect(Collectors.toMap(node -> node, cluster.api().pods()::freeOn)))),
+                          .collect(Collectors.toMap(node -> node, cluster.api().pods()::freeOn)),
+                      Calls.get(images))),
           found.references());
     }
   }

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.value.Health;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
+import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Code;
@@ -53,10 +54,28 @@ public final class ApiSoundness {
             new Refusal(
                 Code.API_NOT_READY,
                 "the API server on " + server.node() + " is " + server.ready().inWords(),
-                Next.kubectl("-n kube-system describe pod kube-apiserver-" + server.node())));
+                withoutMember(server)
+                    .map(host ->
+                        Next.kubegraft("remove " + host.name())
+                            .as("its stacked etcd member is gone")
+                            .then(Next.apply().as("adds it again")))
+                    .orElseGet(() ->
+                        Next.kubectl(
+                            "-n kube-system describe pod kube-apiserver-" + server.node()))));
       }
     }
     return refusals;
+  }
+
+  /// The host of an API server that can't work, because its stacked etcd member was removed.
+  private Optional<HostSpec> withoutMember(ApiServer server) {
+    return spec.hosts().stream()
+        .filter(host -> host.nodeName().equals(server.node()))
+        .filter(host ->
+            !EtcdHosts.isExternal(state)
+                && state.etcd().hasQuorum()
+                && EtcdHosts.memberAt(host, state).isEmpty())
+        .findFirst();
   }
 
   /// The inventory must leave a control plane of those that live.

@@ -20,7 +20,7 @@ public final class EtcdEndpoints {
   private EtcdEndpoints() {}
 
   /// Whether kubeadm's configuration names other endpoints than these.
-  static boolean endpointsDiffer(ClusterState state, List<String> urls) {
+  public static boolean endpointsDiffer(ClusterState state, List<String> urls) {
     Set<String> named = plain(state.settings().etcdEndpoints());
     return !named.equals(plain(urls)) && names(named, state);
   }

@@ -11,6 +11,7 @@ import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Models;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.role.Scope;
@@ -81,6 +82,22 @@ public final class LeavingServers {
                       last));
     }
     return hosts.isEmpty() ? Optional.empty() : Optional.of(last.getFirst());
+  }
+
+  /// Updates a pod network that keeps its data in etcd.
+  ///
+  /// @return what later steps must wait for
+  public List<Step> network(StepList steps, List<Step> before) {
+    List<String> urls = after.settings().etcdEndpoints();
+    return EtcdEndpoints.endpointsDiffer(beforeAndAfter.before(), urls)
+        ? NetworkStore.follow(
+            steps.in(Phase.STAYING_API_SERVERS),
+            beforeAndAfter.spec(),
+            after,
+            urls,
+            Map.of(),
+            before)
+        : before;
   }
 
   /// @return all of them; after them nothing leads to those that leave

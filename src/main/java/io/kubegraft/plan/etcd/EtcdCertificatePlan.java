@@ -13,6 +13,7 @@ import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostIdentities;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.Models;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.LeftOut;
@@ -110,7 +111,9 @@ public final class EtcdCertificatePlan {
   /// @param all the grafts of the plan; of those that become members the names stand in every
   ///   certificate
   public Optional<EtcdAction.Certificates> forGraft(Graft graft, List<Graft> all) {
-    if (!areUsed(state) || (graft.member().isEmpty() && !graft.becomesControlPlane())) {
+    boolean network =
+        graft.node().isPresent() && !NetworkStore.certificateDirectories(state).isEmpty();
+    if (!areUsed(state) || (graft.member().isEmpty() && !graft.becomesControlPlane() && !network)) {
       return Optional.empty();
     }
     HostSpec signer = signer(spec, state, models).orElseThrow();
@@ -122,7 +125,7 @@ public final class EtcdCertificatePlan {
       pairs.add("admin-" + graft.name());
     }
     boolean controlPlane = graft.becomesControlPlane() || isLiveControlPlane(graft.host());
-    if (controlPlane) {
+    if (controlPlane || network) {
       pairs.add("node-" + graft.name());
     }
     List<Graft> members = all.stream().filter(it -> it.member().isPresent()).toList();

@@ -20,6 +20,7 @@ import io.kubegraft.plan.host.OsFamily;
 import io.kubegraft.plan.host.OwnName;
 import io.kubegraft.plan.host.WantedSetup;
 import io.kubegraft.plan.node.BalancerNames;
+import io.kubegraft.plan.node.Clones;
 import io.kubegraft.plan.node.KubeletStart;
 import io.kubegraft.plan.node.NetworkSetup;
 import io.kubegraft.plan.node.NodeSteps;
@@ -33,6 +34,7 @@ import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostIdentities;
 import io.kubegraft.plan.role.Models;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.OtherSettings;
@@ -208,6 +210,7 @@ final class Admission {
             donor,
             model,
             HostIdentities.ofNewcomer(host, facts, state)));
+    outIf(Clones.trouble(host, state));
     outIf(steps(host, facts, as).troubleWithFiles());
     HostFacts donors = state.facts(donor.name()).orElseThrow();
     outIf(SiteCas.trouble(host.name(), facts.packages(), donors.packages(), model));
@@ -273,7 +276,9 @@ final class Admission {
 
   private boolean getsCertificates(HostSpec host) {
     return EtcdCertificatePlan.areUsed(state)
-        && (Newcomers.isNewMember(host, state) || Newcomers.isNewControlPlane(host, state));
+        && (Newcomers.isNewMember(host, state)
+            || Newcomers.isNewControlPlane(host, state)
+            || !NetworkStore.certificateDirectories(state).isEmpty());
   }
 
   private static LeftOut unfit(HostSpec host, List<FitnessRow> rows) {

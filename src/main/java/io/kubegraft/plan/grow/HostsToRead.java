@@ -8,6 +8,7 @@ import io.kubegraft.plan.controlplane.EtcdEndpoints;
 import io.kubegraft.plan.etcd.EtcdSoundness;
 import io.kubegraft.plan.role.Donors;
 import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.Outdated;
 import io.kubegraft.plan.role.Scope;
@@ -85,7 +86,9 @@ public record HostsToRead(
     if (newControlPlanes) {
       proxied(spec, state, nodes).ifPresent(nodes::add);
     }
-    if (newControlPlanes || newMembers) {
+    boolean networkCertificates =
+        !newcomers.isEmpty() && !NetworkStore.certificateDirectories(state).isEmpty();
+    if (newControlPlanes || newMembers || networkCertificates) {
       EtcdHosts.ofVoters(spec, state).forEach(host -> facts.add(host.name()));
       if (EtcdHosts.isExternal(state)) {
         EtcdHosts.ofVoters(spec, state).forEach(host -> etcd.add(host.name()));

@@ -13,6 +13,7 @@ import io.kubegraft.plan.node.BrokenDaemonSets;
 import io.kubegraft.plan.node.Versions;
 import io.kubegraft.plan.role.ControlPlaneTaints;
 import io.kubegraft.plan.role.EtcdHosts;
+import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.Models;
 import io.kubegraft.plan.role.Newcomers;
@@ -194,5 +195,23 @@ final class Notes {
                 + (host.isEmpty() ? ", and its /etc/etcd.env is not updated" : ""));
       }
     }
+  }
+
+  /// Kubespray up to v2.28 lists every host in every /etc/hosts.
+  static Optional<Note> hostsFiles(List<Graft> grafts, ClusterState state) {
+    List<String> unlisted =
+        grafts.stream()
+            .filter(graft -> state.node(graft.host().nodeName()).isEmpty())
+            .filter(
+                graft -> graft.node().filter(as -> !as.model().hostsBlock().isEmpty()).isPresent())
+            .map(Graft::name)
+            .toList();
+    return unlisted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Note(
+                "the other hosts' /etc/hosts will not list "
+                    + Many.names(unlisted)
+                    + ". Kubernetes does not need that; Kubespray's cluster.yml with --tags etchosts adds it"));
   }
 }

@@ -3,6 +3,7 @@ package io.kubegraft.plan.grow;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.controlplane.ApiFronts;
 import io.kubegraft.plan.controlplane.ApiServers;
 import io.kubegraft.plan.controlplane.BalancerHook;
@@ -17,8 +18,11 @@ import io.kubegraft.plan.node.BalancerNames;
 import io.kubegraft.plan.node.NodeSteps;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.Models;
+import io.kubegraft.plan.role.NetworkStore;
+import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Phase;
@@ -115,8 +119,13 @@ final class Order {
                 etcd.add(steps, prepared, certificates, servers.follow(etcdUrls)).stream(),
                 stacked.add(steps, filled()).stream())
             .toList();
+    List<Step> network =
+        EtcdEndpoints.endpointsDiffer(state, etcdUrls)
+                && (!members.isEmpty() || scope.covers(state.api().coordinator()))
+            ? NetworkStore.follow(steps.in(Phase.ETCD), spec, state, etcdUrls, files, members)
+            : members;
     List<Step> configured =
-        servers.configuration(steps, etcdUrls, members).map(List::of).orElse(members);
+        servers.configuration(steps, etcdUrls, network).map(List::of).orElse(network);
     Optional<Step> lastJoin = joinControlPlanes(configured, stacked);
     workers.forEach(this::joinWorker);
     List<Step> proxies = proxies(lastJoin);
@@ -169,7 +178,8 @@ final class Order {
           Step runtime = own.isPromoted() ? installed : own.runtime(steps, copied);
           files.put(graft.name(), copied);
           runtimes.put(graft.name(), runtime);
-          own.images(steps, runtime).ifPresent(step -> images.put(graft.name(), step));
+          own.images(steps, models.prerequisites().systemImages(), runtime)
+              .ifPresent(step -> images.put(graft.name(), step));
           own.programs(
                   steps,
                   node.controlPlane().map(ControlPlaneModel::programs).orElse(List.of()),
@@ -178,16 +188,28 @@ final class Order {
         });
     new EtcdCertificatePlan(spec, state, models)
         .forGraft(graft, grafts)
-        .ifPresent(action ->
-            certificates.put(
-                graft.name(),
-                steps
-                    .in(Phase.PREPARE)
-                    .add(graft.name(), action, whyCertificates(graft, action), List.of(prepare))));
+        .ifPresent(action -> certificates.put(graft.name(), certificates(graft, action, prepare)));
+  }
+
+  private Step certificates(Graft graft, EtcdAction.Certificates action, Step prepare) {
+    StepList.Section section = steps.in(Phase.PREPARE);
+    Step signed =
+        section.add(graft.name(), action, whyCertificates(graft, action), List.of(prepare));
+    List<String> directories = NetworkStore.certificateDirectories(state);
+    return directories.isEmpty()
+            || graft.node().isEmpty()
+            || Newcomers.isPromoted(graft.host(), state)
+        ? signed
+        : section.add(
+            graft.name(),
+            new EtcdAction.NetworkCertificate(
+                action.folder() + "/node-" + graft.name(), directories),
+            "its pod network keeps its data in etcd",
+            List.of(signed));
   }
 
   private static String whyCertificates(Graft graft, EtcdAction.Certificates action) {
-    return graft.member().isPresent()
+    return graft.member().isPresent() || graft.becomesWorker()
         ? "etcd members accept only certificates signed by the cluster's etcd CA; existing"
             + " certificates are not changed"
         : "its API server needs it to connect to etcd"
@@ -200,6 +222,11 @@ final class Order {
   /// @return the last join
   private Optional<Step> joinControlPlanes(List<Step> configured, StackedLane stacked) {
     Optional<Step> last = Optional.empty();
+    List<String> renewing =
+        Newcomers.liveControlPlanes(spec, state).stream()
+            .map(HostSpec::name)
+            .filter(models.controlPlanes()::containsKey)
+            .collect(Collectors.toCollection(ArrayList::new));
     for (Graft graft : controlPlanes) {
       Graft.AsNode node = graft.node().orElseThrow();
       ControlPlaneModel model = node.controlPlane().orElseThrow();
@@ -211,6 +238,17 @@ final class Order {
       after.add(filled(graft));
       after.addAll(StepList.ifAny(programs, graft.name()));
       after.add(shared);
+      if (model.shared().contains(ControlPlaneAction.RenewalSlot.TIMER)) {
+        after.add(
+            steps
+                .in(Phase.CONTROL_PLANES)
+                .add(
+                    graft.name(),
+                    new ControlPlaneAction.RenewalSlot(renewing),
+                    "the timer restarts the control plane, and all of them must not restart together",
+                    Stream.concat(Stream.of(shared), last.stream()).toList()));
+      }
+      renewing.add(graft.name());
       Optional.ofNullable(certificates.get(graft.name())).ifPresent(after::add);
       // A promotion removes the local proxy, which new workers copy from their donor.
       workers.stream()
@@ -240,7 +278,11 @@ final class Order {
     Step join =
         own.joinAsWorker(
             steps,
-            Stream.concat(Stream.of(filled(graft)), StepList.ifAny(programs, graft.name()).stream())
+            Stream.of(
+                    List.of(filled(graft)),
+                    StepList.ifAny(programs, graft.name()),
+                    StepList.ifAny(certificates, graft.name()))
+                .flatMap(List::stream)
                 .toList());
     kubelets.put(graft.name(), own.kubelet(steps, Phase.WORKERS, List.of(join)));
   }

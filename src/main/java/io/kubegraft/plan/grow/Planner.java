@@ -109,6 +109,7 @@ public final class Planner {
     notes.addAll(OtherSettings.notes(grafts));
     notes.addAll(HostNotes.of(grafts, state));
     notes.addAll(CopyWays.notes(grafts, state));
+    Notes.hostsFiles(grafts, state).ifPresent(notes::add);
     quorum(grafts, leftOut).or(() -> begun(grafts, leftOut)).ifPresent(refusals::add);
     if (!refusals.isEmpty()) {
       return new Plan(List.of(), refusals, leftOut, notes, new TreeSet<>());

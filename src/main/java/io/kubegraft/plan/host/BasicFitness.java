@@ -18,9 +18,6 @@ final class BasicFitness {
   /// Kubespray's `minimal_node_memory_mb`.
   private static final long WORKER_MEMORY_KIB = 1024 * MIB;
 
-  /// What kubeadm's preflight wants (`ControlPlaneMem`); Kubespray itself is content with 1500.
-  private static final long CONTROL_PLANE_MEMORY_KIB = 1700 * MIB;
-
   /// From this minor version on, kubeadm requires losetup.
   private static final int WITH_LOSETUP = 33;
 
@@ -118,8 +115,7 @@ final class BasicFitness {
   }
 
   static FitnessRow processors(HostFacts facts, Expectations expectations) {
-    // kubeadm wants two for a control plane.
-    int least = expectations.controlPlane() ? 2 : 1;
+    int least = expectations.controlPlane() ? expectations.controlPlaneSize().cpus() : 1;
     String wanted = least + " or more";
     if (facts.cpus() == 0) {
       return FitnessRow.unknown("processors", wanted, Next.on(expectations.host(), "nproc"));
@@ -134,7 +130,10 @@ final class BasicFitness {
   }
 
   static FitnessRow memory(HostFacts facts, Expectations expectations) {
-    long least = expectations.controlPlane() ? CONTROL_PLANE_MEMORY_KIB : WORKER_MEMORY_KIB;
+    long least =
+        expectations.controlPlane()
+            ? expectations.controlPlaneSize().memoryMib() * MIB
+            : WORKER_MEMORY_KIB;
     String wanted = least / MIB + " MiB or more";
     if (facts.memoryKib() == 0) {
       return FitnessRow.unknown("memory", wanted, Next.on(expectations.host(), "free -m"));

@@ -17,6 +17,9 @@ final class ClusterFitness {
   /// seconds harm none of them, and no synchronised clock is that far off.
   private static final long CLOCK_LIMIT_MILLIS = 2000;
 
+  /// A worker holds no leader lease, and its kubelet's certificate is backdated by five minutes.
+  private static final long WORKER_CLOCK_LIMIT_MILLIS = 30_000;
+
   private ClusterFitness() {}
 
   static List<FitnessRow> toDonor(HostFacts facts, Donor donor, String host) {
@@ -118,7 +121,10 @@ final class ClusterFitness {
     long error =
         facts.skewErrorMillis() + expectations.cluster().map(Cluster::clockErrorMillis).orElse(0L);
     String reference = expectations.cluster().map(Cluster::clockOf).orElse("this machine");
-    String wanted = "within 2 s of " + reference;
+    boolean onlyWorker =
+        expectations.cluster().isPresent() && !expectations.controlPlane() && !expectations.etcd();
+    long limit = onlyWorker ? WORKER_CLOCK_LIMIT_MILLIS : CLOCK_LIMIT_MILLIS;
+    String wanted = "within " + limit / 1000 + " s of " + reference;
     if (error > CLOCK_LIMIT_MILLIS && facts.network().nameless().isPresent()) {
       return FitnessRow.fit(
           "clock",
@@ -145,7 +151,7 @@ final class ClusterFitness {
                 .orElse("");
     return FitnessRow.of(
         "clock",
-        Math.abs(distance) <= CLOCK_LIMIT_MILLIS,
+        Math.abs(distance) <= limit,
         found,
         wanted,
         Code.HOST_CLOCK,

@@ -65,6 +65,26 @@ public record Expectations(
         WantedSetup.NONE);
   }
 
+  /// A machine's size, up to what kubeadm requires of a control plane.
+  public record Size(int cpus, long memoryMib) {
+    public static final Size OF_CONTROL_PLANE = new Size(2, 1700);
+
+    /// Equal virtual machines differ by a few MiB, so memory is rounded down to 50 MiB.
+    public static Size of(HostFacts facts) {
+      return new Size(
+          Math.min(facts.cpus(), OF_CONTROL_PLANE.cpus),
+          Math.min(facts.memoryKib() / 1024 / 50 * 50, OF_CONTROL_PLANE.memoryMib));
+    }
+  }
+
+  /// The least that a control plane needs: what kubeadm requires, or what its donor works with.
+  Size controlPlaneSize() {
+    return donor
+        .map(Donor::size)
+        .filter(it -> it.cpus() > 0 && it.memoryMib() > 0)
+        .orElse(Size.OF_CONTROL_PLANE);
+  }
+
   /// What a newcomer must be like.
   ///
   /// @param sysctls its kernel settings, as probed
@@ -100,7 +120,8 @@ public record Expectations(
       List<Need> needs,
       String libc,
       List<Linked> programs,
-      Storage storage) {
+      Storage storage,
+      Size size) {
     public Donor {
       programs = List.copyOf(programs);
       firewalls = List.copyOf(firewalls);
@@ -150,7 +171,8 @@ public record Expectations(
           List.of(),
           facts.release().libc(),
           List.of(),
-          Storage.USUAL);
+          Storage.USUAL,
+          Size.of(facts));
     }
 
     /// With what its files as a node say.
@@ -203,7 +225,8 @@ public record Expectations(
           needs,
           libc,
           programs,
-          storage);
+          storage,
+          size);
     }
 
     private Donor with(
@@ -231,7 +254,8 @@ public record Expectations(
           needs,
           libc,
           programs,
-          storage);
+          storage,
+          size);
     }
 
     /// Files and folders that are looked for on the newcomer.

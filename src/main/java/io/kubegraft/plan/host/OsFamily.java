@@ -169,7 +169,7 @@ public enum OsFamily {
         switch (this) {
           case DEBIAN -> "apt-get update && apt-get install -y chrony && chronyc makestep";
           case RED_HAT ->
-              "dnf install -y chrony && systemctl enable --now chronyd && chronyc makestep";
+              "yum install -y chrony && systemctl enable --now chronyd && chronyc makestep";
           case SUSE ->
               "zypper --non-interactive install chrony && systemctl enable --now chronyd && chronyc"
                   + " makestep";

@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What must be a host's own and no other node's: names, addresses, identities.
-final class UniqueIdentity {
+public final class UniqueIdentity {
   /// As Kubernetes has node names (and Kubespray checks them).
   private static final String NODE_NAME =
       "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
@@ -23,7 +24,7 @@ final class UniqueIdentity {
   /// What boards carry whose maker never filled it in.
   private static final String DUMMY_UUID = "(.)\\1{31}|03000200040005000006000700080009";
 
-  private static final String NEW_MACHINE_ID =
+  public static final String NEW_MACHINE_ID =
       "rm -f /etc/machine-id /var/lib/dbus/machine-id && systemd-machine-id-setup";
 
   private UniqueIdentity() {}
@@ -130,7 +131,9 @@ final class UniqueIdentity {
           Next.on(expectations.host(), NEW_MACHINE_ID));
     }
     // A clone that is a live node already keeps its ID when it gets another role.
-    return first(others, node -> node.machineId().equals(facts.machineId()))
+    return first(
+            others,
+            node -> node.machineId().equals(facts.machineId()) && !hasOtherUuid(facts, node))
         .filter(_ -> !isNode(facts, expectations))
         .map(twin ->
             FitnessRow.unfit(
@@ -164,6 +167,17 @@ final class UniqueIdentity {
                         + " in its hypervisor (libvirt: virsh edit, delete the <uuid> line),"
                         + " then stop and start it")))
         .orElseGet(() -> FitnessRow.fit("product_uuid", facts.productUuid(), wanted));
+  }
+
+  /// Kubernetes tells clones apart by their product UUIDs. Without DMI, a kubelet reports the
+  /// machine ID instead.
+  private static boolean hasOtherUuid(HostFacts facts, Neighbour node) {
+    return Stream.of(plain(facts.productUuid()), plain(node.systemUuid()))
+            .filter(uuid ->
+                !uuid.isEmpty() && !uuid.matches(DUMMY_UUID) && !uuid.equals(facts.machineId()))
+            .distinct()
+            .count()
+        == 2;
   }
 
   private static String plain(String uuid) {

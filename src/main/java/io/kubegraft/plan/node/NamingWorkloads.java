@@ -9,6 +9,7 @@ import io.kubegraft.plan.role.BeforeAndAfter;
 import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.HostPort;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
@@ -58,6 +59,9 @@ public final class NamingWorkloads {
                 .filter(setting -> !isKubeProxysServer(setting) && stays(setting.workload()))
                 .flatMap(setting -> mentions.in(setting).stream().map(it -> new Found(setting, it)))
                 .filter(it -> ends(it.mention()))
+                .filter(it ->
+                    !(isOfEtcd(it.mention())
+                        && NetworkStore.updates(change.before(), it.workload().fullName())))
                 .filter(it -> !takenOver.contains(Addresses.canonical(it.mention().word())))
                 .sorted(Comparator.comparing(Found::inWords))
                 .toList();

@@ -13,17 +13,22 @@ import java.util.stream.Stream;
 ///
 /// @param needed without these nothing starts: the pause image and those of the static pods,
 ///   whether the donor lends them or not
-/// @param useful what its DaemonSets run, and CoreDNS, whose next replica may be placed there; as
+/// @param useful what its DaemonSets run, and what kube-system's Deployments may run there next; as
 ///   far as the donor lends it
 /// @param notLent of all of these, what the donor doesn't lend
 record NodeImages(List<String> needed, List<String> useful, List<String> notLent) {
-  static NodeImages of(NodeModel model, Collection<DaemonSet> daemonSets) {
+  /// @param ofDeployments images of kube-system's Deployments, which a drain may move to the node
+  static NodeImages of(
+      NodeModel model, Collection<DaemonSet> daemonSets, List<String> ofDeployments) {
     List<String> lent = model.images();
     List<String> needed = named(model.startImages().stream(), lent);
     List<String> more =
         new ArrayList<>(named(daemonSets.stream().flatMap(set -> set.images().stream()), lent));
+    List<String> movable = named(ofDeployments.stream(), lent);
     lent.stream()
-        .filter(image -> image.matches(".*/coredns:[^/@]+") && !more.contains(image))
+        .filter(image ->
+            (image.matches(".*/coredns:[^/@]+") || movable.contains(image))
+                && !more.contains(image))
         .forEach(more::add);
     more.removeAll(needed);
     return new NodeImages(

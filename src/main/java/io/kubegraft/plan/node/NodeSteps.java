@@ -14,6 +14,7 @@ import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.HostsLines;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.ProxyFiles;
@@ -77,8 +78,8 @@ public final class NodeSteps {
     return new NodeSteps(spec, state, NodeToBe.of(graft, as, state));
   }
 
-  /// A DaemonSet (`namespace/name`) whose pods on the node would need etcd client certificates
-  /// there.
+  /// A DaemonSet (`namespace/name`) whose pods on the node would need etcd client certificates that
+  /// kubegraft does not provide.
   ///
   /// @param accepted DaemonSets whose pods it may go without, as the operator said
   public Optional<String> networkNeedsEtcdCertificates(Set<String> accepted) {
@@ -86,6 +87,7 @@ public final class NodeSteps {
         .filter(set -> !accepted.contains(set.fullName()))
         .filter(set ->
             set.hostPaths().stream()
+                .filter(path -> !NetworkStore.certificateDirectories(state).contains(path))
                 .anyMatch(path -> ETCD_CERTIFICATES.stream().anyMatch(path::startsWith)))
         .map(DaemonSet::fullName)
         .findFirst();
@@ -236,8 +238,8 @@ public final class NodeSteps {
             List.of(files));
   }
 
-  public Optional<Step> images(StepList steps, Step runtime) {
-    NodeImages images = NodeImages.of(model, daemonSets);
+  public Optional<Step> images(StepList steps, List<String> ofDeployments, Step runtime) {
+    NodeImages images = NodeImages.of(model, daemonSets, ofDeployments);
     return images.none()
         ? Optional.empty()
         : Optional.of(
@@ -343,6 +345,7 @@ public final class NodeSteps {
     HostFacts ofDonor = state.facts(donor.name()).orElseThrow();
     notes.addAll(dns().notes());
     notes.addAll(extras().notes());
+    Clones.note(host, state).ifPresent(notes::add);
     List<String> registries = Registries.onDonor(model, node.from());
     if (!registries.isEmpty()) {
       notes.add(

@@ -9,6 +9,7 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
 import java.util.Optional;
+import java.util.Set;
 
 /// What versions may stand beside each other: Kubernetes' own policy for skew, and kubeadm's files.
 ///
@@ -17,12 +18,12 @@ import java.util.Optional;
 public final class Versions {
 
   private static final int WIDER_SKEW = 28;
-  private static final int OLD_RUN = 20;
+  private static final Set<Integer> OLD_RUN = Set.of(20, 26);
   private static final int OLDEST_RUN = 30;
   private static final int NEWEST_RUN = 37;
 
   /// With what it was run for real.
-  private static final String RUN = "1.20 and 1.30 to 1.37";
+  private static final String RUN = "1.20, 1.26 and 1.30 to 1.37";
 
   private Versions() {}
 
@@ -148,7 +149,7 @@ public final class Versions {
     return Minor.in(state.api().version())
         .filter(it ->
             it.major() != 1
-                || (it.minor() < OLDEST_RUN && it.minor() != OLD_RUN)
+                || (it.minor() < OLDEST_RUN && !OLD_RUN.contains(it.minor()))
                 || it.minor() > NEWEST_RUN)
         .map(_ ->
             "the cluster runs Kubernetes "

@@ -384,7 +384,8 @@ public final class Removal {
   private List<Step> membersAndServers(
       StepList steps, List<Step> empty, LeavingMembers members, LeavingServers servers) {
     if (members.canWait()) {
-      List<Step> told = servers.apiServers(steps, empty).map(List::of).orElse(empty);
+      List<Step> told =
+          servers.network(steps, servers.apiServers(steps, empty).map(List::of).orElse(empty));
       List<Step> left = new ArrayList<>(members.add(steps, told));
       left.addAll(told);
       return left;
@@ -392,7 +393,7 @@ public final class Removal {
     // A dead member makes every other one indispensable: it doesn't wait for pods to be deleted.
     List<Step> left = new ArrayList<>(members.add(steps, leavers.offline() ? List.of() : empty));
     left.addAll(empty);
-    return servers.apiServers(steps, left).map(List::of).orElse(left);
+    return servers.network(steps, servers.apiServers(steps, left).map(List::of).orElse(left));
   }
 
   private SortedSet<String> opens(List<Step> steps) {

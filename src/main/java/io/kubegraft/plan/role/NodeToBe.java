@@ -8,6 +8,7 @@ import io.kubegraft.cluster.node.NodeModel;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.inventory.Taint;
+import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Kernel;
 import io.kubegraft.plan.step.Identity;
 import java.util.ArrayList;
@@ -101,6 +102,10 @@ public record NodeToBe(
     }
     if (facts.missingTools().contains(Tools.CONNTRACK)) {
       ignored.add("FileExisting-conntrack");
+    }
+    // The fitness check has accepted a smaller control plane only if its donor is as small.
+    if (controlPlane && !Expectations.Size.of(facts).equals(Expectations.Size.OF_CONTROL_PLANE)) {
+      ignored.addAll(List.of("NumCPU", "Mem"));
     }
     return ignored;
   }

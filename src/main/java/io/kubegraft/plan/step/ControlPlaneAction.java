@@ -374,6 +374,33 @@ public sealed interface ControlPlaneAction extends Action {
     }
   }
 
+  /// Moves the copied renewal timer to a time at which no other control plane restarts.
+  ///
+  /// @param others inventory names of the other control planes
+  record RenewalSlot(List<String> others) implements ControlPlaneAction {
+    public static final String TIMER = "/etc/systemd/system/k8s-certs-renew.timer";
+
+    public RenewalSlot {
+      others = List.copyOf(others);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "renewal-slot", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "give k8s-certs-renew.timer a time that no other control plane has";
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(new PlannedFile(TIMER, "kubegraft", "OnCalendar", 0));
+    }
+  }
+
   /// Makes a live worker a control plane. It keeps its Node, its kubelet's identity and its pods.
   ///
   /// @param join its labels and taints are those that mark a control plane
@@ -406,7 +433,7 @@ public sealed interface ControlPlaneAction extends Action {
     public String inWords() {
       return "promote the worker to a control plane"
           + (join.stacked() ? " with an etcd member" : "")
-          + "; its pods keep running";
+          + "; its kubelet may restart, and its pods keep running";
     }
 
     @Override

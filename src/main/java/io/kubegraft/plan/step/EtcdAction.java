@@ -271,4 +271,102 @@ public sealed interface EtcdAction extends Action {
           + " in /etc/etcd.env (on disk only)";
     }
   }
+
+  /// Hard-links a node's etcd client certificate to where its pod network reads it.
+  ///
+  /// @param pair the certificate's path without `.pem`
+  record NetworkCertificate(String pair, List<String> directories) implements EtcdAction {
+    public NetworkCertificate {
+      directories = List.copyOf(directories);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "network-certificate",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          Handling.Watched.WITHOUT_WATCH,
+          CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "link its etcd client certificate into " + String.join(" and ", directories);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return directories.stream()
+          .flatMap(directory ->
+              Stream.of("ca_cert.crt", "cert.crt", "key.pem")
+                  .map(name ->
+                      new PlannedFile(directory + "/" + name, "kubegraft", "a hard link", 0)))
+          .toList();
+    }
+  }
+
+  /// Sets the etcd members in Calico's files on a node.
+  record NetworkFiles(List<String> urls) implements EtcdAction {
+    public static final List<String> PATHS =
+        List.of(
+            "/etc/cni/net.d/calico.conflist.template",
+            "/etc/cni/net.d/10-calico.conflist",
+            "/usr/local/bin/calicoctl.sh",
+            "/opt/bin/calicoctl.sh");
+
+    public NetworkFiles {
+      urls = List.copyOf(urls);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "network-files",
+          Handling.Lane.PROXIES,
+          IF_IT_DISRUPTS,
+          Handling.Watched.WITHOUT_WATCH,
+          Handling.Purpose.UPDATES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "set the etcd members in Calico's files to " + String.join(", ", urls);
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return PATHS.stream()
+          .map(path ->
+              new PlannedFile(path, "kubegraft", "the list of etcd members, if the file exists", 0))
+          .toList();
+    }
+  }
+
+  /// Sets the etcd members of a pod network, and restarts its pods.
+  ///
+  /// @param controller its Deployment
+  record NetworkEndpoints(
+      String namespace, String daemonSet, String configMap, String controller, List<String> urls)
+      implements EtcdAction {
+    public NetworkEndpoints {
+      urls = List.copyOf(urls);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "network-etcd",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          Handling.Purpose.UPDATES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "set the etcd members in ConfigMap %s to %s; restart %s node by node, and %s"
+          .formatted(configMap, String.join(", ", urls), daemonSet, controller);
+    }
+  }
 }

@@ -8,6 +8,8 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.release.Minor;
+import io.kubegraft.release.Version;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +25,8 @@ public sealed interface UpgradeAction extends Action
         UpgradeAction.Rollout,
         UpgradeAction.Kubelet,
         UpgradeAction.Pause {
+  /// The first version that `kubeadm upgrade` installs. Older ones would also replace the addons.
+  Minor FIRST_BY_KUBEADM = new Minor(1, 31);
 
   /// To which version, such as `v1.36.3`.
   String version();
@@ -195,8 +199,11 @@ public sealed interface UpgradeAction extends Action
           + version
           + " ("
           + kubeadm
-          + " upgrade "
-          + (first ? "apply" : "node")
+          + (Version.parse(version)
+                  .filter(it -> it.minor().compareTo(FIRST_BY_KUBEADM) < 0)
+                  .isPresent()
+              ? " renders the manifests"
+              : first ? " upgrade apply" : " upgrade node")
           + ")";
     }
   }

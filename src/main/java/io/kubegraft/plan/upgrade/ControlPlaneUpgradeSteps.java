@@ -49,7 +49,7 @@ record ControlPlaneUpgradeSteps(
                   why(
                           all.size(),
                           host.equals(changed.getLast()) && versions.changesKubeProxy(version))
-                      + (version.minor().compareTo(UpgradePath.BORROWS_KUBEADM) < 0
+                      + (version.minor().compareTo(UpgradeAction.FIRST_BY_KUBEADM) < 0
                           ? "; a beta scheduler configuration is converted to v1"
                           : ""),
                   last));

@@ -1,5 +1,6 @@
 package io.kubegraft.plan.upgrade;
 
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -16,10 +17,6 @@ public final class UpgradePath {
   /// The oldest kubeadm that can leave a cluster's own CoreDNS as it is.
   public static final Minor FIRST_KUBEADM = new Minor(1, 32);
 
-  /// The version that is installed by the kubeadm after it: a kubeadm also serves the one before
-  /// its own. Older versions are installed without `kubeadm upgrade`.
-  public static final Minor BORROWS_KUBEADM = new Minor(1, 31);
-
   /// The oldest version that a cluster may run to be upgraded.
   public static final Minor OLDEST = new Minor(1, 26);
 
@@ -31,9 +28,10 @@ public final class UpgradePath {
 
   private UpgradePath() {}
 
-  /// Whose kubeadm brings control planes to a version.
+  /// Whose kubeadm brings control planes to a version. A kubeadm also serves the one before its
+  /// own.
   public static Minor kubeadm(Minor version) {
-    return version.equals(BORROWS_KUBEADM) ? FIRST_KUBEADM : version;
+    return version.equals(UpgradeAction.FIRST_BY_KUBEADM) ? FIRST_KUBEADM : version;
   }
 
   /// One step of the way.

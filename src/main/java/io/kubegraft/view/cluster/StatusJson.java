@@ -45,6 +45,9 @@ public final class StatusJson {
     cluster.api().servers().forEach(server -> servers.add(server(status, server)));
     ArrayNode nodes = node.putArray("nodes");
     cluster.nodes().forEach(each -> nodes.add(node(each)));
+    status
+        .diagnoses()
+        .forEach(it -> node.withObjectProperty("diagnoses").put(it.host(), it.cause()));
     node.set("notInCluster", Json.array(Names.sorted(status.notInCluster())));
     node.set("notInInventory", Json.array(Names.sorted(status.notInInventory())));
     node.set("membersNotInInventory", Json.array(Names.sorted(status.membersNotInInventory())));

@@ -17,7 +17,8 @@ stop_control_plane() {
 forget_own_certificates() {
   cd /etc/kubernetes
   if cmp -s admin.conf /root/.kube/config; then rm -f /root/.kube/config; fi
-  rm -f admin.conf* super-admin.conf* controller-manager.conf* scheduler.conf* \
+  # A container that starts just as its kubeconfig is deleted leaves a directory of that name.
+  rm -rf admin.conf* super-admin.conf* controller-manager.conf* scheduler.conf* \
     "$certificates"/apiserver* "$certificates"/front-proxy-client*
 }
 

@@ -123,6 +123,12 @@ restore_hosts() (
 drop_kubesprays() (
   lock_files
   drop /etc/systemd/resolved.conf.d/kubespray.conf
+  f=/etc/systemd/resolved.conf
+  if [ "$(grep -scE '^(DNS=.|FallbackDNS=|DNSSEC=no|Cache=no-negative)' $f)" = 4 ]; then
+    # The site's own servers stood in FallbackDNS, and stay there.
+    changed $f
+    sed -e '/^DNS=/d' -e '/^Domains=/s/[^ =]*svc\.[^ ]* *//g' $f | rewrite $f
+  fi
   drop /etc/dhcp/dhclient-exit-hooks.d/zdnsupdate
   drop /etc/dhcp/dhclient.d/zdnsupdate.sh
   for f in /etc/dhcp/dhclient.conf /etc/dhclient.conf; do

@@ -408,6 +408,11 @@ class HostRepairTest {
                 assertThat(e.next())
                     .isEqualTo(
                         Next.on("k8s-node6", "install it by hand")
+                            .then(
+                                manager.equals("yum")
+                                    ? Next.words(
+                                        "on CentOS 7, first point /etc/yum.repos.d to vault.centos.org: its mirrors are shut down")
+                                    : Next.none())
                             .then(Next.kubegraft("check k8s-node6"))))
         .hasMessageContaining("found no kgtool")
         .hasMessageContaining("E: Unable to locate package kg-tools");

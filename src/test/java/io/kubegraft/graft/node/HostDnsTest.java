@@ -8,6 +8,7 @@ import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.trial.TrialGate;
 import io.kubegraft.plan.step.Action.Finish;
 import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.remote.Script;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -185,5 +186,28 @@ class HostDnsTest {
     work.act((_, _, _) -> {});
     work.verify((_, _, _) -> {});
     assertThat(work.check()).isTrue();
+  }
+
+  @Test
+  void settingsThatAnOlderKubesprayPutInResolvedConfBecomeTheDropIn() {
+    String old = RESOLVED + "FallbackDNS=10.0.0.2\nDNSSEC=no\nCache=no-negative\n";
+    donor.move(DnsClient.RESOLVED.file(), "/run/unused");
+    donor.file("/etc/systemd/resolved.conf", old);
+    assertThat(
+            donor
+                .must(
+                    Script.of("list DNS clients", "observe/host/site.sh").then("dns_clients"),
+                    Duration.ofSeconds(30))
+                .strip())
+        .isEqualTo("systemd-resolved");
+
+    carryOut(false, DnsClient.RESOLVED);
+    assertThat(newcomer.text(DnsClient.RESOLVED.file())).isEqualTo(old);
+
+    donor.tool("systemctl", "exit 0\n");
+    new Brought(donor).takeAway();
+    assertThat(donor.text("/etc/systemd/resolved.conf"))
+        .doesNotContain("169.254.25.10", "svc.")
+        .contains("FallbackDNS=10.0.0.2");
   }
 }

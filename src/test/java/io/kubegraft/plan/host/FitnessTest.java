@@ -1078,7 +1078,7 @@ class FitnessTest {
       "5000,0,false"
     })
     void isHeldAgainstTheControlPlanesAndNotOurs(long reference, long mine, boolean fit) {
-      Expectations expectations = worker(cluster(reference, false, NODE4));
+      Expectations expectations = memberOf(cluster(reference, false, NODE4));
 
       assertThat(row("clock", expectations, it -> it.skewMillis = mine).verdict().fit())
           .isEqualTo(fit);
@@ -1103,13 +1103,13 @@ class FitnessTest {
               });
 
       assertThat(row.found()).isEqualTo("93.4 s behind it (measured to 0.0 s); not synchronised");
-      assertThat(row.wanted()).isEqualTo("within 2 s of k8s-node1");
+      assertThat(row.wanted()).isEqualTo("within 30 s of k8s-node1");
       assertThat(howTo(row)).contains("chronyc makestep");
     }
 
     @Test
     void thatIsSynchronisedPointsAtTheControlPlane() {
-      assertThat(howTo(row("clock", it -> it.skewMillis = 3000))).startsWith("ssh k8s-node1 ");
+      assertThat(howTo(row("clock", it -> it.skewMillis = 31_000))).startsWith("ssh k8s-node1 ");
     }
   }
 
@@ -1131,7 +1131,14 @@ class FitnessTest {
           .isEqualTo(
               "ssh k8s-node6 'hostnamectl set-hostname k8s-node6 && echo \"127.0.1.1 k8s-node6\""
                   + " >>/etc/hosts'");
-      assertThat(howTo(row("machine-id", it -> it.machineId = NODE4.machineId())))
+      assertThat(
+              howTo(
+                  row(
+                      "machine-id",
+                      it -> {
+                        it.machineId = NODE4.machineId();
+                        it.productUuid = "";
+                      })))
           .contains("rm -f /etc/machine-id")
           .contains("systemd-machine-id-setup");
       assertThat(
@@ -1142,6 +1149,12 @@ class FitnessTest {
           .contains("k8s-node4's: a cloned machine");
       assertThat(row("unique address", it -> it.addresses.add("10.200.70.14")).found())
           .isEqualTo("has an address of k8s-node4 (10.200.70.14)");
+    }
+
+    @Test
+    void mayShareAMachineIdWhenTheProductUuidsDiffer() {
+      assertThat(row("machine-id", it -> it.machineId = NODE4.machineId()).verdict().fit())
+          .isTrue();
     }
 
     @Test
@@ -1493,6 +1506,28 @@ class FitnessTest {
           .contains("lb-apiserver.kubernetes.local:8383 (10.200.70.9:8383 in the other nodes'");
       assertThat(howTo(closed)).contains("https://10.200.70.9:8383/readyz");
     }
+  }
+
+  @Test
+  void aControlPlaneMayBeAsSmallAsItsDonor() {
+    Consumer<Sample> small =
+        it -> {
+          it.cpus = 1;
+          it.memoryKib = 1655 * 1024;
+        };
+    Expectations beside =
+        expectations(Optional.empty(), true, false, donor(small), cluster(0, false, NODE4));
+    for (String check : List.of("processors", "memory")) {
+      assertThat(row(check, beside, small).verdict().fit()).isTrue();
+      assertThat(row(check, role(true, false), small).verdict().fit()).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 30000, true", "false, 30001, false", "true, 2001, false"})
+  void onlyAWorkerMayHaveAClockThatIsSecondsOff(boolean controlPlane, long skew, boolean fit) {
+    assertThat(row("clock", role(controlPlane, false), it -> it.skewMillis = skew).verdict().fit())
+        .isEqualTo(fit);
   }
 
   private static NodeModel model(

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeImagesTest {
   @Test
-  void corednsComesAlongWhereTheDonorHasIt() {
+  void corednsAndSystemDeploymentsComeAlongWhereTheDonorHasThem() {
     String coreDns = "registry.k8s.io/coredns/coredns:v1.12.4";
     NodeModel donor =
         new NodeModel(
@@ -28,6 +28,10 @@ class NodeImagesTest {
             NodeModel.Settings.NONE,
             new NodeModel.Kubelet("", "", "", false));
 
-    assertThat(NodeImages.of(donor, List.of()).useful()).containsExactly(coreDns);
+    assertThat(NodeImages.of(donor, List.of(), List.of()).useful()).containsExactly(coreDns);
+    assertThat(
+            NodeImages.of(donor, List.of(), List.of("r.example/shop:1", "r.example/absent:1"))
+                .useful())
+        .containsExactly(coreDns, "r.example/shop:1");
   }
 }
