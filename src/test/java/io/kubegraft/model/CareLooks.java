@@ -40,7 +40,6 @@ final class CareLooks {
   private final ModelCluster cluster;
   long free = 1L << 40;
   long room = 1L << 40;
-  boolean bumps = true;
   boolean unlisted;
   final Map<String, HostPods> pods = new HashMap<>();
   Optional<String> unmounted = Optional.empty();
@@ -104,7 +103,6 @@ final class CareLooks {
         Optional.empty(),
         unmounted,
         true,
-        bumps,
         free,
         cluster.members.stream()
             .filter(_ -> host.etcdRuns && cluster.hasQuorum())

@@ -157,9 +157,7 @@ class CareRulesTest {
   }
 
   @Test
-  void aRestoreNeedsEveryMemberAndAToolThatRaisesTheRevision() {
-    care.bumps = false;
-    assertRefused(restore(), "bump the revision");
+  void aRestoreNeedsEveryMember() {
     second.on = false;
     assertRefused(restore(), "cp-1: no route");
     cluster.machines.remove("cp-1");

@@ -972,5 +972,10 @@ class GrowthTest {
     assertThat(Plans.before(plan, "network-etcd/k8s-node1").contains("network-files/k8s-node6"))
         .isEqualTo(hostFiles);
     assertThat(Plans.before(plan, "kubeadm-config/k8s-node1")).contains("network-etcd/k8s-node1");
+
+    cluster.node("stranger", 99, Map.of(), List.of());
+    assertThat(plan("4-add-etcd.ini").refusals())
+        .singleElement()
+        .satisfies(it -> assertThat(it.what()).contains(name, "stranger"));
   }
 }

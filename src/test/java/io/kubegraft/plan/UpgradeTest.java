@@ -314,7 +314,8 @@ class UpgradeTest {
   @Test
   void thePauseFlagGoesWithTheFirstKubeletThatDoesNotKnowIt() {
     UpgradeWorld old = new UpgradeWorld("v1.31.1").has("v1.32.1", "v1.33.1", "v1.34.1", "v1.35.1");
-    old.setup("w-1").pauseFlagIn = List.of("/var/lib/kubelet/kubeadm-flags.env");
+    old.setup("w-1").obsoleteFlagsIn = List.of("/var/lib/kubelet/kubeadm-flags.env");
+    old.setup("w-1").arguments = List.of("--pod-infra-container-image=pause:3.10");
 
     Plan plan = old.plan("1.35");
 
@@ -487,5 +488,15 @@ class UpgradeTest {
 
     assertThat(Plans.action(world.plan("1.36"), "control-plane/cp-2").inWords())
         .endsWith("upgrade apply)");
+  }
+
+  @Test
+  void theRuntimeFlagOfKubespray222GoesWithTheFirstNewKubelet() {
+    UpgradeWorld old = new UpgradeWorld("v1.26.6").has("v1.27.1");
+    old.setup("w-1").obsoleteFlagsIn = List.of("/etc/kubernetes/kubelet.env");
+    old.setup("w-1").arguments = List.of("--container-runtime=remote");
+
+    assertThat(Plans.action(old.plan("1.27"), "new-kubelet/w-1").inWords())
+        .startsWith("remove --container-runtime=remote from /etc/kubernetes/kubelet.env");
   }
 }

@@ -158,7 +158,8 @@ public final class UpgradeWorld {
     long freeKib = 10_000_000;
     List<String> taints = List.of();
     String glibc = "2.36";
-    List<String> pauseFlagIn = List.of();
+    List<String> arguments = List.of();
+    List<String> obsoleteFlagsIn = List.of();
     List<String> otherKubeadms = List.of();
     Installed containerd = new Installed("2.3.8", Optional.empty());
     Installed runc = new Installed("1.4.3", Optional.empty());
@@ -167,13 +168,13 @@ public final class UpgradeWorld {
       return new KubeletSetup(
           "/usr/local/bin/kubelet",
           owner,
-          List.of("--config=" + config),
+          Stream.concat(Stream.of("--config=" + config), arguments.stream()).toList(),
           Map.of(),
           cgroup,
           acceptsCgroup1,
           freeKib,
           glibc,
-          pauseFlagIn,
+          obsoleteFlagsIn,
           otherKubeadms,
           Optional.of(containerd),
           Optional.of(runc));

@@ -27,6 +27,8 @@ class OlderClusterIT {
   @BeforeAll
   static void boot(Lab lab) {
     lab.ofEra("1.26", false);
+    // Kubespray did not install it then.
+    lab.must(Lab.CONTROL_PLANE, "rm /usr/local/bin/etcdutl");
   }
 
   @Test
@@ -57,8 +59,11 @@ class OlderClusterIT {
   @Order(2)
   void aBackupIsRestored(Lab lab) {
     lab.kubectl("create", "configmap", "before");
+    // API servers first compact etcd after ten minutes.
+    lab.sh(Lab.CONTROL_PLANE, "etcdctl.sh compact --physical 100");
     String said = run(lab, "backup", "--into", here.toString(), "-o", "json", "-i", GROWN);
-    lab.kubectl("create", "configmap", "after");
+    String lost =
+        lab.kubectl("create", "configmap", "after", "-ojsonpath={.metadata.resourceVersion}");
     String file =
         Pattern.compile("/[^ \"]+\\.tar\\.gpg")
             .matcher(said)
@@ -68,6 +73,8 @@ class OlderClusterIT {
             .group();
     run(lab, "restore", file, "--confirm", "cluster.local", "-i", GROWN);
     assertThat(lab.kubectl("get", "configmaps")).contains("before").doesNotContain("after");
+    assertThat(lab.sh(Lab.CONTROL_PLANE, "etcdctl.sh get anything --rev " + lost).said())
+        .contains("has been compacted");
   }
 
   @Test
@@ -87,6 +94,14 @@ class OlderClusterIT {
     Path releases = here.resolve("releases");
     Stream.of("1.27", "1.28", "1.29", "1.30").forEach(minor -> lab.release(minor, releases));
     lab.spreadImages();
+    // Kubespray v2.22 still wrote this flag, which 1.27 rejects.
+    lab.must(
+        "k8s-node4",
+        "sed -i 's/^--runtime-cgroups/--container-runtime=remote &/' /etc/kubernetes/kubelet.env; systemctl restart kubelet");
+    Lab.until(
+        "the cluster is healthy",
+        Duration.ofMinutes(2),
+        () -> new Kubegraft(lab, here).run("status", "-i", GROWN).exit() == 0);
     String dns =
         lab.kubectl("-n", "kube-system", "get", "deployment/coredns", "-ojsonpath={.spec}");
     String[] upgrade = {

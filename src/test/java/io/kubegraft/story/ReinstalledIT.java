@@ -28,7 +28,7 @@ class ReinstalledIT {
           host, "sed -i '1i DisableForwarding yes' /etc/ssh/sshd_config; systemctl restart ssh");
     }
     Lab.until(
-        "the node is NotReady", Duration.ofMinutes(3), () -> !lab.ready(WORKER).equals("True"));
+        "the node is NotReady", Duration.ofMinutes(3), () -> lab.ready(WORKER).equals("Unknown"));
     assertThat(kubegraft.run("status", "--timeout-factor", "4", "-i", INVENTORY).oneLine())
         .contains("it was reinstalled or reset", "kubegraft apply -i " + INVENTORY);
     assertThat(kubegraft.apply(0, "-i", INVENTORY).oneLine()).contains(WORKER + ": reinstalled");

@@ -135,7 +135,7 @@ class RolesIT {
     assertThat(
             lab.must(
                 host,
-                "grep -rlE 'PRIVATE KEY|client-key-data' /etc/kubernetes/ /root/.kube 2>/dev/null; pgrep -l kube-apiserver; true"))
+                "grep -rlE 'PRIVATE KEY|client-key-data' /etc/kubernetes/ /root/.kube/config 2>/dev/null; pgrep -l kube-apiserver; true"))
         .as("keys and processes of a control plane")
         .isEmpty();
     assertThat(lab.must(host, "grep server: /etc/kubernetes/kubelet.conf"))

@@ -7,7 +7,6 @@ import java.util.Optional;
 ///
 /// @param foreign why kubegraft can't work on them: `is started by a script`
 /// @param unmounted the place in /etc/fstab that has them, and is not mounted
-/// @param bumps whether its tool can raise the revision of a snapshot
 /// @param freeBytes on the disk of its data
 /// @param listed the peer URLs of each member on its own list; empty if it does not answer
 /// @param damage why it can't start; empty also for one that is only stopped
@@ -21,7 +20,6 @@ public record MemberData(
     Optional<String> foreign,
     Optional<String> unmounted,
     boolean hasEtcdutl,
-    boolean bumps,
     long freeBytes,
     List<String> listed,
     Optional<String> damage,

@@ -15,7 +15,8 @@ import java.util.Optional;
 /// @param acceptsCgroup1 whether it is told to run on cgroup version 1 (`failCgroupV1: false`)
 /// @param freeKib where releases are kept
 /// @param glibc the host's, such as `2.36`; empty if it has another libc
-/// @param pauseFlagIn files that give it `--pod-infra-container-image`
+/// @param obsoleteFlagsIn files that give it `--pod-infra-container-image` or
+///   `--container-runtime=remote`
 /// @param otherKubeadms paths of those that do not lie beside it
 /// @param containerd as it runs; empty if it is not known
 public record KubeletSetup(
@@ -27,14 +28,14 @@ public record KubeletSetup(
     boolean acceptsCgroup1,
     long freeKib,
     String glibc,
-    List<String> pauseFlagIn,
+    List<String> obsoleteFlagsIn,
     List<String> otherKubeadms,
     Optional<Installed> containerd,
     Optional<Installed> runc) {
   public KubeletSetup {
     arguments = List.copyOf(arguments);
     gates = Map.copyOf(gates);
-    pauseFlagIn = List.copyOf(pauseFlagIn);
+    obsoleteFlagsIn = List.copyOf(obsoleteFlagsIn);
     otherKubeadms = List.copyOf(otherKubeadms);
   }
 

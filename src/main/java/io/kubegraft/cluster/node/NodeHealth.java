@@ -16,7 +16,8 @@ public record NodeHealth(
     boolean configured,
     List<String> addresses,
     Optional<String> fullDisk,
-    String productUuid) {
+    String productUuid,
+    boolean temporaryRoot) {
   /// @param state systemd's ActiveState, or `missing`
   /// @param lastError the last error in its journal
   public record Unit(String name, String state, Optional<String> lastError) {}

@@ -2,6 +2,7 @@ package io.kubegraft.graft.controlplane;
 
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.join.JoinConfig;
+import io.kubegraft.graft.step.DetachedScript;
 import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
@@ -102,10 +103,13 @@ public final class WorkerPromotion implements Work {
         pointKubelet(detour(), progress);
       }
       progress.at("freeing port " + port);
+      host.must(script().then("cancel_fallback"), LIMIT);
+      new DetachedScript(host, "promote", script().then("fall_back")).start();
       host.must(
           script().then("stop_control_plane; forget_own_certificates; stop_local_proxy"), LIMIT);
       await(false, "port " + port + " is still in use", progress);
       join.withKubeadm(config, progress, kubeadm -> join.join(kubeadm, skippedPhases(), progress));
+      host.must(script().then("cancel_fallback; stop_local_proxy"), LIMIT);
       join.awaitOwn(config.bindPort(), progress);
     } catch (StepException | RemoteException why) {
       if (!Rollback.appliesTo(why)) {

@@ -8,6 +8,7 @@ import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
+import io.kubegraft.plan.step.ObsoleteFlag;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.step.UpgradeAction.Kubelet;
 import io.kubegraft.problem.Code;
@@ -87,8 +88,9 @@ public final class KubeletUpgrade implements Work {
     progress.at("restarting the kubelet");
     String folder = Shell.quote(UpgradeAction.folder(action.version()));
     change(
-        "new_programs %1$s %2$s\ndrop_pause_flag %1$s %3$s"
-            .formatted(folder, Shell.words(action.programs()), Shell.words(action.pauseFlagIn())));
+        "new_programs %1$s %2$s\ndrop_flags %1$s %3$s"
+            .formatted(
+                folder, Shell.words(action.programs()), Shell.words(action.obsoleteFlagsIn())));
     Optional<String> failed = restarted(action.version(), progress);
     if (failed.isEmpty()) {
       return before + " → " + action.version();
@@ -123,7 +125,13 @@ public final class KubeletUpgrade implements Work {
 
   private void change(String how) {
     host.must(
-        Script.of("replace the kubelet binary", "graft/node/kubelet-programs.sh").then(how),
+        Script.of("replace the kubelet binary", "graft/node/kubelet-programs.sh")
+            .with(
+                "obsolete",
+                ObsoleteFlag.lastRejectedBy(action.version())
+                    .map(ObsoleteFlag::text)
+                    .orElse(ObsoleteFlag.RUNTIME.text()))
+            .then(how),
         TO_CHANGE);
   }
 

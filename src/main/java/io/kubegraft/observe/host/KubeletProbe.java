@@ -39,14 +39,14 @@ public final class KubeletProbe {
   static KubeletSetup parse(String host, String output) {
     Map<String, String> single = new LinkedHashMap<>();
     List<String> arguments = new ArrayList<>();
-    List<String> pauseFlagIn = new ArrayList<>();
+    List<String> obsoleteFlagsIn = new ArrayList<>();
     List<String> otherKubeadms = new ArrayList<>();
     for (String line : output.lines().toList()) {
       String[] words = line.split(" ", 2);
       String value = words.length > 1 ? words[1] : "";
       switch (words[0]) {
         case "argument" -> arguments.add(value);
-        case "pause-flag" -> pauseFlagIn.add(value);
+        case "obsolete-flags" -> obsoleteFlagsIn.add(value);
         case "other-kubeadm" -> otherKubeadms.add(value);
         default -> single.put(words[0], value);
       }
@@ -71,7 +71,7 @@ public final class KubeletProbe {
         config.acceptsCgroup1(),
         number(single.getOrDefault("free", "")),
         single.getOrDefault("glibc", ""),
-        pauseFlagIn,
+        obsoleteFlagsIn,
         otherKubeadms,
         installed(single.getOrDefault("containerd", "")),
         installed(single.getOrDefault("runc", "")));

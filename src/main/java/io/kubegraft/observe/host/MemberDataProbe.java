@@ -57,7 +57,6 @@ public final class MemberDataProbe {
         fact("foreign"),
         fact("unmounted"),
         fact("etcdutl").isPresent(),
-        fact("bumps").isPresent(),
         number("free") * 1024,
         // ID, status, name, peer URLs, client URLs, whether it is a learner.
         facts.getOrDefault("member", List.of()).stream()

@@ -41,6 +41,7 @@ public final class NodeHealthProbe {
         facts.containsKey("configured"),
         facts.containsKey("addresses") ? List.of(facts.get("addresses").split(" +")) : List.of(),
         fact.apply("full"),
-        fact.apply("uuid").orElse(""));
+        fact.apply("uuid").orElse(""),
+        facts.containsKey("temporary-root"));
   }
 }

@@ -7,6 +7,7 @@ import io.kubegraft.cluster.node.KubeletSetup;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.plan.step.ObsoleteFlag;
 import io.kubegraft.plan.upgrade.LiveHosts;
 import io.kubegraft.plan.upgrade.Verdicts;
 import io.kubegraft.plan.upgrade.WantedVersion;
@@ -157,9 +158,10 @@ record ReleaseSurvey(
   static List<String> arguments(KubeletSetup setup) {
     List<String> arguments = new ArrayList<>(setup.arguments());
     arguments.removeIf(HOSTS_OWN.asMatchPredicate());
-    if (!setup.pauseFlagIn().isEmpty()) {
+    if (!setup.obsoleteFlagsIn().isEmpty()) {
       // A step takes it out in time.
-      arguments.removeIf(argument -> argument.startsWith("--pod-infra-container-image"));
+      arguments.removeIf(argument ->
+          Stream.of(ObsoleteFlag.values()).map(ObsoleteFlag::text).anyMatch(argument::startsWith));
     }
     if (!setup.gates().isEmpty()) {
       arguments.add(

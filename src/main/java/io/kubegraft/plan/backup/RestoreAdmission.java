@@ -141,16 +141,6 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
               host + ": etcd " + member.foreign().get(),
               Next.words("see \"Restore without kubegraft\" in docs/guides/backups.md")));
     }
-    if (!member.bumps()) {
-      return Optional.of(
-          new Refusal(
-              Code.RESTORE,
-              host
-                  + ": no etcdutl there can bump the revision, and without that, watchers would miss the changes",
-              Next.words(
-                  "install etcdutl of the same minor version as etcd, 3.5.10 or newer, in /usr/local/bin on "
-                      + host)));
-    }
     long needed = MemberData.roomFor(wanted.backup().snapshotBytes());
     if (member.freeBytes() < needed && member.restore().isEmpty()) {
       return Optional.of(

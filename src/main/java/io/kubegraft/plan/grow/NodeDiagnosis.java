@@ -3,6 +3,7 @@ package io.kubegraft.plan.grow;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.node.NodeHealth;
+import io.kubegraft.cluster.value.Health;
 import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
@@ -108,9 +109,22 @@ public record NodeDiagnosis(String host, String cause, Next next, Kind kind) {
           Next.edit("the inventory", "check ansible_host of " + host),
           Kind.UNKNOWN_MACHINE);
     }
+    if (health.temporaryRoot()) {
+      return new NodeDiagnosis(
+          host,
+          "it runs a rescue or installer system",
+          Next.words("boot " + host + " from its disk"),
+          Kind.UNKNOWN_MACHINE);
+    }
+    if (!(node.ready() instanceof Health.Unknown)) {
+      return new NodeDiagnosis(
+          host,
+          "the host has no Kubernetes configuration, but a kubelet has just reported for its node",
+          Next.kubegraft("apply").as("in a minute, if the host was reinstalled"),
+          Kind.UNKNOWN_MACHINE);
+    }
     // Without DMI, the kubelet reports the machine ID, which has no dashes and changes with the OS.
-    if (health.productUuid().contains("-")
-        && node.systemUuid().contains("-")
+    if (node.systemUuid().contains("-")
         && !health.productUuid().equalsIgnoreCase(node.systemUuid())) {
       return new NodeDiagnosis(
           host,

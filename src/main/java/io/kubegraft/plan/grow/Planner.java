@@ -26,6 +26,7 @@ import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Models;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.OtherSettings;
 import io.kubegraft.plan.role.OwnAddress;
@@ -174,6 +175,7 @@ public final class Planner {
     }
     if (growsEtcd) {
       refusals.addAll(etcd.beforeMembership());
+      NetworkStore.refusal(spec, state, scope::covers).ifPresent(refusals::add);
     }
     return refusals;
   }

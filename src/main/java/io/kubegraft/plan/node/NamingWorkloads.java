@@ -58,7 +58,8 @@ public final class NamingWorkloads {
             : settings.stream()
                 .filter(setting -> !isKubeProxysServer(setting) && stays(setting.workload()))
                 .flatMap(setting -> mentions.in(setting).stream().map(it -> new Found(setting, it)))
-                .filter(it -> ends(it.mention()))
+                .filter(it ->
+                    leavers.demotes() ? isOfEtcd(it.mention()) || isOfApi(it) : ends(it.mention()))
                 .filter(it ->
                     !(isOfEtcd(it.mention())
                         && NetworkStore.updates(change.before(), it.workload().fullName())))
@@ -89,6 +90,13 @@ public final class NamingWorkloads {
   /// Where only a host's member of etcd leaves, only its port does.
   private boolean ends(Mention mention) {
     return mention.host().node().isPresent() || isOfEtcd(mention);
+  }
+
+  private boolean isOfApi(Found found) {
+    return found.setting().key().equals("KUBERNETES_SERVICE_HOST")
+        || change.before().api().servers().stream()
+            .anyMatch(server ->
+                found.mention().port().equals(Optional.of(String.valueOf(server.port()))));
   }
 
   private static boolean isOfEtcd(Mention mention) {

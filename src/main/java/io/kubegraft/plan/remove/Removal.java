@@ -27,6 +27,7 @@ import io.kubegraft.plan.role.Endpoint;
 import io.kubegraft.plan.role.EtcdHosts;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.role.HostReferences;
+import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.RemovalRequest.RemovedHost;
@@ -145,7 +146,10 @@ public final class Removal {
         .obstacle()
         .ifPresent(it -> refusals.add(new Refusal(Code.REMOVAL, it.what(), it.next())));
     EndpointAddress endpoint = new EndpointAddress(beforeAndAfter);
+    NamingWorkloads workloads =
+        new NamingWorkloads(beforeAndAfter, occupancy.dependents().settings(), leavers);
     if (leavers.demotes()) {
+      workloads.refusal().ifPresent(refusals::add);
       Demotion demotion = new Demotion(beforeAndAfter, images);
       demotion.refusal(fronts).ifPresent(refusals::add);
       endpoint.refusal().filter(_ -> !leavers.accepted().references()).ifPresent(refusals::add);
@@ -153,12 +157,12 @@ public final class Removal {
         return refused(refusals, leftOut);
       }
       List<Step> steps = demotionSteps(going, demotion, members, servers, fronts);
-      List<Note> notes = new ArrayList<>(endpoint.note().stream().toList());
+      List<Note> notes =
+          new ArrayList<>(
+              Stream.concat(endpoint.note().stream(), workloads.note().stream()).toList());
       notes.addAll(new RemovalNotes(beforeAndAfter, leavers).all(nodes, servers, count, fronts));
       return new Plan(steps, List.of(), leftOut, notes, opens(steps));
     }
-    NamingWorkloads workloads =
-        new NamingWorkloads(beforeAndAfter, occupancy.dependents().settings(), leavers);
     TiedVolumes volumes = new TiedVolumes(beforeAndAfter, occupancy, leavers);
     if (!leavers.accepted().references()) {
       endpoint.refusal().ifPresent(refusals::add);
@@ -201,6 +205,9 @@ public final class Removal {
           .ifPresent(refusals::add);
     }
     stacked(all).ifPresent(refusals::add);
+    if (all.stream().anyMatch(leaver -> leaver.member().isPresent())) {
+      NetworkStore.refusal(spec, after, _ -> true).ifPresent(refusals::add);
+    }
     if (refusals.isEmpty() && !leavers.demotes()) {
       nodes.room(all).ifPresent(refusals::add);
     }

@@ -2,15 +2,24 @@ package io.kubegraft.plan.role;
 
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
+import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Pod networks that keep their data in the cluster's etcd, as Kubespray sets them up: Calico with
@@ -51,6 +60,36 @@ public final class NetworkStore {
         .anyMatch(agent ->
             workload.equals(agent.set().fullName())
                 || workload.equals(agent.set().namespace() + "/" + agent.network().controller()));
+  }
+
+  /// Why the members can't change now. A node that is down holds up the restart of the DaemonSet,
+  /// and nothing would update its files later.
+  ///
+  /// @param state without the hosts that are removed
+  public static Optional<Refusal> refusal(
+      ClusterSpec spec, ClusterState state, Predicate<String> inScope) {
+    Set<String> reached =
+        spec.hosts().stream()
+            .filter(host -> inScope.test(host.name()))
+            .map(HostSpec::nodeName)
+            .collect(Collectors.toSet());
+    List<String> missed =
+        state.nodes().stream()
+            .filter(node ->
+                !Grafting.isUnfinished(node)
+                    && !(node.ready().isHealthy() && reached.contains(node.name())))
+            .map(Node::name)
+            .sorted()
+            .toList();
+    return agents(state).stream()
+        .findFirst()
+        .filter(_ -> !missed.isEmpty())
+        .map(agent ->
+            new Refusal(
+                Code.NODE_NOT_READY,
+                "%s keeps its data in etcd, so every node must get the new list of members. NotReady, outside --limit or not in the inventory: %s"
+                    .formatted(agent.set().fullName(), Many.names(missed)),
+                Next.kubegraft("status").as("fix these nodes, or remove them")));
   }
 
   /// Adds the steps that give the pod network these members. The caller must update kubeadm-config

@@ -227,11 +227,12 @@ public sealed interface UpgradeAction extends Action
   /// Puts the new kubelet in the place of the old one, with the programs beside it.
   ///
   /// @param programs of the release that are replaced where the host has them
-  /// @param pauseFlagIn files from which `--pod-infra-container-image` is taken out
-  record Kubelet(String nodeName, String version, List<String> programs, List<String> pauseFlagIn)
+  /// @param obsoleteFlagsIn files from which an {@link ObsoleteFlag} is removed
+  record Kubelet(
+      String nodeName, String version, List<String> programs, List<String> obsoleteFlagsIn)
       implements UpgradeAction {
     public Kubelet {
-      pauseFlagIn = List.copyOf(pauseFlagIn);
+      obsoleteFlagsIn = List.copyOf(obsoleteFlagsIn);
       programs = List.copyOf(programs);
     }
 
@@ -249,10 +250,12 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public String inWords() {
-      return (pauseFlagIn.isEmpty()
+      return (obsoleteFlagsIn.isEmpty()
               ? ""
-              : "remove --pod-infra-container-image from "
-                  + String.join(", ", pauseFlagIn)
+              : "remove "
+                  + ObsoleteFlag.lastRejectedBy(version).orElseThrow().text()
+                  + " from "
+                  + String.join(", ", obsoleteFlagsIn)
                   + ", and ")
           + "restart the kubelet as "
           + version

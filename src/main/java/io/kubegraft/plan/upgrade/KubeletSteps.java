@@ -8,13 +8,13 @@ import io.kubegraft.plan.node.Evictions;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Disruption.Restarts;
 import io.kubegraft.plan.step.NodeTrial;
+import io.kubegraft.plan.step.ObsoleteFlag;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
-import io.kubegraft.release.Minor;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ record KubeletSteps(
                         ReleaseFile.KUBELET.fileName(),
                         ReleaseFile.KUBEADM.fileName(),
                         ReleaseFile.KUBECTL.fileName()),
-                    pauseFlagIn(host, version)),
+                    obsoleteFlagsIn(host, version)),
                 new Restarts(
                     minor && hosts.isControlPlane(host)
                         ? List.of(Restarts.KUBELET, Restarts.CONTROL_PLANE)
@@ -156,13 +156,14 @@ record KubeletSteps(
   }
 
   /// The first kubelet that does not know the flag is where it goes.
-  private List<String> pauseFlagIn(HostSpec host, Version version) {
-    Minor without = UpgradePath.WITHOUT_PAUSE_FLAG;
-    return Optional.ofNullable(found.kubelets().get(host.name()))
-        .filter(_ ->
-            version.minor().compareTo(without) >= 0
-                && versions.kubelet(host.nodeName()).minor().compareTo(without) < 0)
-        .map(KubeletSetup::pauseFlagIn)
+  private List<String> obsoleteFlagsIn(HostSpec host, Version version) {
+    return ObsoleteFlag.lastRejectedBy(version.toString())
+        .filter(flag -> !flag.isRejectedBy(versions.kubelet(host.nodeName()).minor()))
+        .flatMap(flag ->
+            Optional.ofNullable(found.kubelets().get(host.name()))
+                .filter(
+                    setup -> setup.arguments().stream().anyMatch(it -> it.startsWith(flag.text()))))
+        .map(KubeletSetup::obsoleteFlagsIn)
         .orElse(List.of());
   }
 

@@ -38,6 +38,15 @@ start_local_proxy() {
   done
 }
 
+# If kubegraft dies before kubeadm has written the API server's manifest, kube-proxy and the pod network need the proxy again.
+fall_back() {
+  sleep 60
+  while [ -n "$(main_processes kubeadm)" ]; do sleep 5; done
+  [ -e $manifests/kube-apiserver.yaml ] || start_local_proxy
+}
+
+cancel_fallback() { systemctl stop kubegraft-promote.service 2>/dev/null || :; }
+
 # Deletes what would let a worker act as the cluster's administrator, or read its Secrets.
 delete_keys() {
   cd /etc/kubernetes
@@ -49,13 +58,15 @@ delete_keys() {
   systemctl disable --now k8s-certs-renew.timer 2>/dev/null || :
   rm -rf "$certificates"/ca.key* "$certificates"/sa.* "$certificates"/front-proxy-ca* "$certificates"/secrets_encryption.yaml* \
     kubeadm-config.yaml* kubeadm-controlplane.yaml* kube-apiserver.yaml* tmp/kubeadm-backup-*
-  if [ -e $manifests/etcd.yaml ]; then echo etcd-member; else rm -rf "${certificates:?}/etcd"; fi
   # A member needs its keys, and so does a pod network that stores its data in etcd.
-  for user in /etc/etcd.env /etc/etcd-events.env /etc/calico/certs /etc/cilium/certs; do [ ! -e $user ] || return 0; done
-  rm -rf /etc/ssl/etcd
+  if [ -e $manifests/etcd.yaml ]; then echo etcd-member && return; fi
+  [ -z "$(main_processes etcd)" ] || return 0
+  for user in /etc/etcd.env /etc/etcd-events.env /etc/calico/certs/key.pem /etc/cilium/certs/key.pem; do [ ! -e $user ] || return 0; done
+  rm -rf "${certificates:?}/etcd" /etc/ssl/etcd
 }
 
 become_worker() {
+  cancel_fallback
   stop_control_plane
   start_local_proxy
   delete_keys

@@ -25,7 +25,10 @@ stage() {
   trap '[ -e "$marks/stage" ] || rm -rf "$new"; rm -f "$snapshot"' EXIT
   trap 'exit 143' TERM HUP INT
   room_for "$(room_needed $(($(stat -c %s "$snapshot") / 1024 + 65536)))" "$d" "the restored data in $d"
-  unpack "$snapshot" "$new" "${ETCD_NAME:?}" "${ETCD_INITIAL_ADVERTISE_PEER_URLS:?}" "$peers" "$token" "$bump"
+  unpack "$snapshot" "$new" "${ETCD_NAME:?}" "${ETCD_INITIAL_ADVERTISE_PEER_URLS:?}" "$peers" "$token" "$bump" || {
+    [ $? != 3 ] || echo "the revision of a backup that was never compacted can't be bumped without etcdutl 3.5.10 or newer; install that in /usr/local/bin" >&2
+    exit 1
+  }
   chown -R "$(stat -c %u:%g "$d")" "$new"
   find "$new" -exec sync {} +
   mkdir -p "$marks"

@@ -13,7 +13,7 @@ rm -rf "$new"
 room_for "$(room_needed $(($(stat -L -c %s "$snapshot") / 1024 + 1)))" "$d" "what the snapshot holds in $d"
 trap 'rm -rf "$new"' EXIT
 trap 'exit 143' TERM HUP INT
-unpack "$snapshot" "$new" "$name" "$peerurl" "$name=$peerurl" "recovered-$(date -u +%s)" 1000000000
+unpack "$snapshot" "$new" "$name" "$peerurl" "$name=$peerurl" "recovered-$(date -u +%s)" 1000000000 || [ $? = 3 ]
 etcd_stop
 move_aside recovery
 mv "$new/member" "$d/member"

@@ -124,7 +124,7 @@ drop_kubesprays() (
   lock_files
   drop /etc/systemd/resolved.conf.d/kubespray.conf
   f=/etc/systemd/resolved.conf
-  if [ "$(grep -scE '^(DNS=.|FallbackDNS=|DNSSEC=no|Cache=no-negative)' $f)" = 4 ]; then
+  if [ "$(grep -scE '^(DNS=.|Domains=.*svc\.|Cache=no-negative)' $f)" = 3 ]; then
     # The site's own servers stood in FallbackDNS, and stay there.
     changed $f
     sed -e '/^DNS=/d' -e '/^Domains=/s/[^ =]*svc\.[^ ]* *//g' $f | rewrite $f

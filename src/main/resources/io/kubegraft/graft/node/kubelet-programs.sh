@@ -28,17 +28,21 @@ new_programs() {
   done
 }
 
-without_pause_flag='s/--pod-infra-container-image[= ][^ "'\'']* \{0,1\}//'
+# $obsolete is a flag with its value, or only its name.
+case ${obsolete?} in
+  *=*) without_flag="s/$obsolete \{0,1\}//" ;;
+  *) without_flag="s/${obsolete}[= ][^ \"']* \{0,1\}//" ;;
+esac
 
-# drop_pause_flag FOLDER FILE…: the files are kept as they were, below the folder of the new release.
-drop_pause_flag() {
+# drop_flags FOLDER FILE…: the files are kept as they were, below the folder of the new release.
+drop_flags() {
   before=$1/before
   shift
   for file; do
-    grep -qs -e --pod-infra-container-image "$file" || continue
+    grep -qs -e "$obsolete" "$file" || continue
     mkdir -p "$before${file%/*}"
     cp -p "$file" "$before$file"
-    sed -i "$without_pause_flag" "$(readlink -f "$file")"
+    sed -i "$without_flag" "$(readlink -f "$file")"
   done
 }
 
@@ -47,6 +51,6 @@ old_settings() {
   [ -d "$1/before" ] || return 0
   find "$1/before" -type f | while read -r kept; do
     file=${kept#"$1/before"}
-    if sed "$without_pause_flag" "$kept" | cmp -s - "$file"; then put "$kept" "$(readlink -f "$file")"; fi
+    if sed "$without_flag" "$kept" | cmp -s - "$file"; then put "$kept" "$(readlink -f "$file")"; fi
   done
 }

@@ -16,5 +16,5 @@ systemctl reset-failed "$unit.service" 2>/dev/null
 rm -f "$path.done"
 systemd-run --unit "$unit" /bin/sh -c "/bin/sh '$path' && : >'$path.done'" || fail
 [ "$option" = --wait ] || exit 0
-while systemctl is-active --quiet "$unit.service"; do sleep 0.2; done
+while systemctl list-jobs | grep -qF " $unit.service " || systemctl is-active --quiet "$unit.service"; do sleep 0.2; done
 rm "$path.done" 2>/dev/null || fail

@@ -8,13 +8,13 @@ own=$(readlink -f "${program%/*}/kubeadm")
 for f in /usr/local/sbin /usr/local/bin /opt/bin /usr/bin; do
   [ ! -x "$f/kubeadm" ] || [ "$(readlink -f "$f/kubeadm")" = "$own" ] || echo "other-kubeadm $f/kubeadm"
 done
-# kubeadm 1.35 takes this flag out of its file, and restarts no kubelet: the next one will not have it.
+# kubeadm 1.35, or an interrupted upgrade, may have removed a flag from its file: the next kubelet will not have it.
 settings() {
   systemctl cat kubelet.service 2>/dev/null
   systemctl cat kubelet.service 2>/dev/null | sed -n 's/^EnvironmentFile=-\{0,1\}//p' | while read -r f; do cat "$f" 2>/dev/null; done
 }
-gone='/^--pod-infra-container-image/d'
-! settings | grep -q -e '^[^#]*--pod-infra-container-image' || gone=
+obsolete='--pod-infra-container-image --container-runtime=remote' gone=''
+for flag in $obsolete; do settings | grep -q -e "^[^#]*$flag" || gone="$gone/^$flag/d;"; done
 if [ "${pid:-0}" != 0 ]; then
   tr '\n\000' ' \n' <"/proc/$pid/cmdline" | sed -n -e "$gone" -e '2,$s/^/argument /p'
 fi
@@ -27,8 +27,9 @@ esac
 echo "free $(df -kP /var/lib | sed -n '2s/^[^ ]* *[0-9]* *[0-9]* *\([0-9]*\).*/\1/p')"
 echo "glibc $(getconf GNU_LIBC_VERSION 2>/dev/null | sed 's/^glibc //')"
 for f in /var/lib/kubelet/kubeadm-flags.env /etc/kubernetes/kubelet.env /etc/default/kubelet /etc/sysconfig/kubelet; do
-  grep -q -s -e --pod-infra-container-image "/proc/${pid:-0}/cmdline" || break
-  ! grep -q -s -e '^[^#]*--pod-infra-container-image' "$f" || echo "pause-flag $f"
+  for flag in $obsolete; do
+    grep -q -s -e "$flag" "/proc/${pid:-0}/cmdline" && grep -q -s -e "^[^#]*$flag" "$f" && echo "obsolete-flags $f" && break
+  done
 done
 owner() { readlink -f "$1" | owners | sed -n 's/^owns \([^ ]*\) .*/\1/p' | head -n 1; }
 program=$(containerd_program)

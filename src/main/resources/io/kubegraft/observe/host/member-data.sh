@@ -20,7 +20,6 @@ else
 fi
 [ -z "${ETCD_WAL_DIR:-}" ] || echo "foreign has its write-ahead log in a separate directory, $ETCD_WAL_DIR"
 [ -z "$etcdutl" ] || echo 'etcdutl yes'
-if "${etcdutl:-$etcdctl}" snapshot restore --help 2>&1 | grep -q -e --bump-revision; then echo 'bumps yes'; fi
 there=$d
 [ -d "$there" ] || there=$(dirname "$d")
 echo "free $(room_free "$there")"

@@ -19,6 +19,10 @@ for path in /etc/kubernetes/kubelet.conf /var/lib/kubelet/pki/* /etc/kubernetes/
   [ ! -e "$path" ] || echo 'configured yes'
 done
 echo "addresses $(ip -o address show 2>/dev/null | sed -n 's/.* inet6\{0,1\} \([^/ ]*\).*/\1/p' | tr '\n' ' ')"
+# A rescue or installer system looks blank, while the disks are intact.
+case $(awk '$2 == "/" { type = $3 } END { print type }' /proc/mounts 2>/dev/null) in
+  overlay | aufs | tmpfs | rootfs | squashfs | nfs*) systemd-detect-virt --container --quiet 2>/dev/null || echo 'temporary-root yes' ;;
+esac
 echo "uuid $(cat /sys/class/dmi/id/product_uuid 2>/dev/null)"
 for path in /var/lib/kubelet /var/lib/containerd /var/log; do
   df -Pk "$path" 2>/dev/null | tail -n +2 | { read -r _ _ _ free _ mount && [ "$free" -lt 16384 ] && echo "full $mount"; }

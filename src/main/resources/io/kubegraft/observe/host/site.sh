@@ -152,7 +152,7 @@ has_private_key() {
 dns_clients() {
   # Up to v2.23 it wrote resolved.conf itself.
   if [ -f /etc/systemd/resolved.conf.d/kubespray.conf ] ||
-    [ "$(grep -scE '^(DNS=.|FallbackDNS=|DNSSEC=no|Cache=no-negative)' /etc/systemd/resolved.conf)" = 4 ]; then echo systemd-resolved; fi
+    [ "$(grep -scE '^(DNS=.|Domains=.*svc\.|Cache=no-negative)' /etc/systemd/resolved.conf)" = 3 ]; then echo systemd-resolved; fi
   ! grep -qs '^\[global-dns' /etc/NetworkManager/conf.d/dns.conf || echo NetworkManager
   ! grep -qs '^# Ansible entries BEGIN' /etc/dhcp/dhclient.conf || echo dhclient
 }

@@ -59,7 +59,8 @@ class NodeDiagnosisTest {
             configured,
             List.of("127.0.0.1", address),
             Optional.of(full).filter(mount -> !mount.isEmpty()),
-            uuid));
+            uuid,
+            false));
   }
 
   @ParameterizedTest
@@ -110,7 +111,7 @@ class NodeDiagnosisTest {
   @ParameterizedTest
   @CsvSource({
     "10.0.0.1, 4C4C4544-0001, REINSTALLED",
-    "10.0.0.1, '', REINSTALLED",
+    "10.0.0.1, '', UNKNOWN_MACHINE",
     "10.0.0.1, 4c4c4544-0002, UNKNOWN_MACHINE",
     "10.0.0.9, 4c4c4544-0001, UNKNOWN_MACHINE"
   })
@@ -121,5 +122,23 @@ class NodeDiagnosisTest {
     assertThat(diagnosis.kind()).isEqualTo(kind);
     assertThat(NodeDiagnosis.addTo(Plan.refused(List.of()), List.of(diagnosis)).nothingToDo())
         .isFalse();
+  }
+
+  @Test
+  void aRescueSystemIsNotTakenForANewInstallation() {
+    NodeHealth.Unit none = new NodeHealth.Unit("kubelet", "missing", Optional.empty());
+    NodeHealth rescue =
+        new NodeHealth(
+            none,
+            none,
+            Optional.empty(),
+            false,
+            List.of("10.0.0.1"),
+            Optional.empty(),
+            NODE.systemUuid(),
+            true);
+
+    assertThat(NodeDiagnosis.of("n1", NODE, rescue).orElseThrow().kind())
+        .isEqualTo(NodeDiagnosis.Kind.UNKNOWN_MACHINE);
   }
 }
