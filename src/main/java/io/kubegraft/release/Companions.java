@@ -36,7 +36,7 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
   /// Of each companion the oldest first.
   private static final List<Row> TABLE =
       List.of(
-          new Row(ETCD, "1.31", "3.5.35"),
+          new Row(ETCD, "1.27", "3.5.35"),
           new Row(ETCD, "1.35", "3.6.16"),
           new Row(CONTAINERD, "1.36", "2.2.9"),
           new Row(CONTAINERD, "1.36", "2.3.8"),

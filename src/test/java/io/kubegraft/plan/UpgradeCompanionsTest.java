@@ -111,6 +111,20 @@ class UpgradeCompanionsTest {
   }
 
   @Test
+  void theEtcdOfKubernetes126IsUpgradedFirstAndMayBeKept() {
+    UpgradeWorld old = new UpgradeWorld("v1.26.6").has("v1.27.1").withOldCompanions();
+    old.etcd.replaceAll((_, _) -> "3.5.6");
+
+    assertThat(changes(old.plan("1.27"), Companion.ETCD))
+        .containsExactly("cp-1 v3.5.35", "cp-2 v3.5.35", "cp-3 v3.5.35");
+
+    old.wanted = new Companions(Set.of(Companion.ETCD), Map.of());
+    assertThat(old.plan("1.27").steps())
+        .isNotEmpty()
+        .noneMatch(step -> step.action() instanceof CompanionAction);
+  }
+
+  @Test
   void whereKubeadmRunsEtcdItGetsAnImage() {
     world.cluster.endpoints = List.of();
 

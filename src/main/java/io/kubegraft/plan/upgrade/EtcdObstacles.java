@@ -70,7 +70,7 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
   }
 
   /// The oldest etcd beside which Kubernetes is supported, from its own kubeadm: it looks at that
-  /// only when a cluster is made.
+  /// only when a cluster is made. Before 1.31, every etcd 3.5 is supported.
   private Optional<Refusal> tooOld(Version target) {
     int minor = target.minor().minor();
     Version least = new Version(new Minor(3, 5), minor < 34 ? 11 : minor < 35 ? 21 : 24);
@@ -81,7 +81,7 @@ public record EtcdObstacles(UpgradeFindings found, LiveHosts hosts, CompanionWay
                 Version.parse(member.version()).filter(it -> it.compareTo(least) < 0).isPresent())
             .map(member -> member.name() + " (" + member.version() + ")")
             .toList();
-    return old.isEmpty() || !new LiveVersions(found).isNewMinor(target)
+    return old.isEmpty() || minor < 31 || !new LiveVersions(found).isNewMinor(target)
         ? Optional.empty()
         : Optional.of(
             new Refusal(

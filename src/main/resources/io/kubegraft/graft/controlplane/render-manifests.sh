@@ -10,7 +10,7 @@ trap 'exit 143' TERM HUP INT
 printf '%s\n' "$config" >"$d/config.yaml"
 KUBEADM_INIT_DRYRUN_DIR=$d "$kubeadm" init phase control-plane all --dry-run --config "$d/config.yaml" >&2
 for name in kube-apiserver kube-controller-manager kube-scheduler; do
-  text=$(base64 "$d"/kubeadm-init-dryrun*/$name.yaml)
+  text=$(base64 "$d"/tmp/kubeadm-init-dryrun*/$name.yaml)
   echo "$name $(printf %s "$text" | tr -d '\n')"
 done
 
