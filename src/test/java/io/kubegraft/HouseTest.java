@@ -170,6 +170,8 @@ class HouseTest {
               Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.rolling"))
                   .collect(Collectors.toSet())),
           entry("plan.store", OF_PLANNERS),
+          entry("plan.reset", OF_PLANNERS),
+          entry("operation.reset", Set.of("operation.certificates")),
           entry("plan.reboot", OF_PLANNERS),
           entry("operation.backup", Set.of("operation.certificates")),
           entry("operation.defrag", Set.of("operation.certificates")),

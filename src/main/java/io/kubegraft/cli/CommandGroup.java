@@ -5,12 +5,14 @@ import io.kubegraft.cli.backup.DefragCommand;
 import io.kubegraft.cli.backup.RecoverCommand;
 import io.kubegraft.cli.backup.RestoreCommand;
 import io.kubegraft.cli.certificates.CertsCommand;
+import io.kubegraft.cli.certificates.KubeconfigCommand;
 import io.kubegraft.cli.host.CheckCommand;
 import io.kubegraft.cli.host.RebootCommand;
 import io.kubegraft.cli.host.TrustCommand;
 import io.kubegraft.cli.host.VerifyCommand;
 import io.kubegraft.cli.remove.RemoveCommand;
 import io.kubegraft.cli.remove.ReplaceCommand;
+import io.kubegraft.cli.remove.ResetCommand;
 import io.kubegraft.cli.runs.RunsCommand;
 import io.kubegraft.cli.upgrade.FetchCommand;
 import io.kubegraft.cli.upgrade.UpgradeCommand;
@@ -27,7 +29,8 @@ enum CommandGroup {
           ApplyCommand.class,
           RemoveCommand.class,
           ReplaceCommand.class,
-          EndpointCommand.class)),
+          EndpointCommand.class,
+          ResetCommand.class)),
   MAINTENANCE(
       "Maintain the cluster",
       List.of(
@@ -52,6 +55,7 @@ enum CommandGroup {
       "Set up",
       List.of(
           FirstInventoryCommand.class,
+          KubeconfigCommand.class,
           TrustCommand.class,
           CheckCommand.class,
           CompletionCommand.class,

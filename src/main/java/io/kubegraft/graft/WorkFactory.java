@@ -320,6 +320,7 @@ public final class WorkFactory {
       case RemovalAction.MarkWorker mark -> new WorkerMark(cluster.api(), mark.nodeName());
       case RemovalAction.RemoveMember member -> new MemberRemoval(host, cluster.etcd(), member);
       case RemovalAction.CleanMember clean -> new MemberCleaning(host, cluster.etcd(), clean);
+      case RemovalAction.DeleteMember delete -> new MemberCleaning(host, delete);
       case RemovalAction.DeleteNode delete -> new NodeDeletion(cluster.api(), host, delete);
       case RemovalAction.ForgetNode forget -> new DeadNode(cluster.api(), forget);
       case RemovalAction.Unstage _ -> Work.of(_ -> new StagedHost(host).takeAway());

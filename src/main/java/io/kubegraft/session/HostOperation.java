@@ -44,6 +44,11 @@ public non-sealed interface HostOperation<A extends HostAccess, F> extends Opera
     return Next.none();
   }
 
+  /// Whether there is a cluster to measure during the run, and to read after it.
+  default boolean leavesACluster() {
+    return true;
+  }
+
   /// Whose commands are advised when the cluster works again.
   default Operator afterwards(Operator during) {
     return during;

@@ -104,7 +104,11 @@ final class HostTarget<A extends HostAccess, F> extends Target {
   @Override
   Outcome run(RecordedRun run, Plan plan, RunLock lock, RunSettings settings, Operator operator) {
     Event.RunResult result;
-    Optional<LiveCluster> cluster = controlPlanes().stream().findFirst().flatMap(this::cluster);
+    Optional<LiveCluster> cluster =
+        controlPlanes().stream()
+            .filter(_ -> operation.leavesACluster())
+            .findFirst()
+            .flatMap(this::cluster);
     Optional<ServerProbes> servers = cluster.map(LiveCluster::probes);
     try (ApplicationWatch applications =
         new ApplicationWatch(
@@ -121,11 +125,19 @@ final class HostTarget<A extends HostAccess, F> extends Target {
               lock::lost,
               lock::before,
               Optional.empty(),
-              Optional.of(applications));
+              Optional.of(applications).filter(_ -> operation.leavesACluster()));
       result = run.carryOut(plan, Forecasts.past(), means, operation.stops());
     } finally {
       servers.ifPresent(ServerProbes::close);
       cluster.ifPresent(LiveCluster::close);
+    }
+    if (!operation.leavesACluster()) {
+      return new Outcome(
+          run.withoutCluster(
+              result,
+              List.of(),
+              result.outcome() == Event.Outcome.DONE ? Next.none() : Next.apply()),
+          operator);
     }
     // After the end of a restore the same command would begin anew; nodes have their own advice.
     List<Step> ends =

@@ -3,6 +3,7 @@ package io.kubegraft.session;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.RecoveryAction;
+import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.run.ClusterLock;
@@ -86,11 +87,12 @@ final class LateLock implements RunLock {
   }
 
   /// A restore replaces the store that has the Lease: it is given back before, and taken anew
-  /// afterwards.
+  /// afterwards. A reset stops the API servers through which it is renewed.
   @Override
   public synchronized void before(Step step) {
     if (step.action() instanceof BackupAction.Stop
         || step.action() instanceof BackupAction.Settle
+        || step.action() instanceof RemovalAction.StopControlPlane
         || step.action() instanceof RecoveryAction.RestoreSnapshot) {
       close();
     } else if (closed

@@ -143,16 +143,13 @@ public final class RecordedRun implements AutoCloseable {
       reporting.seen(session);
       return new Proving(session).proveRecovery(log, result, next);
     } catch (DownException e) {
-      return new Proof(
-          result,
-          log.entries(),
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          List.of("the cluster: " + e.advice().headline()),
-          Instant.now(),
-          next);
+      return withoutCluster(result, List.of("the cluster: " + e.advice().headline()), next);
     }
+  }
+
+  Proof withoutCluster(Event.RunResult result, List<String> unread, Next next) {
+    return new Proof(
+        result, log.entries(), List.of(), List.of(), Optional.empty(), unread, Instant.now(), next);
   }
 
   /// Shows the proof, and writes the report.

@@ -94,10 +94,12 @@ public final class Results {
 
   /// Whether a host's node is deleted and its member removed, or were before.
   private static boolean isOut(String host, Plan plan, Set<String> undone) {
+    boolean resets = plan.steps().stream().anyMatch(step -> step.part().phase().resets());
     return plan.steps().stream()
         .filter(step -> step.host().equals(host))
         .filter(step ->
-            step.action() instanceof RemovalAction.DeleteNode
+            resets
+                || step.action() instanceof RemovalAction.DeleteNode
                 || step.action() instanceof RemovalAction.ForgetNode
                 || step.action() instanceof RemovalAction.RemoveMember)
         .noneMatch(step -> undone.contains(step.id()));

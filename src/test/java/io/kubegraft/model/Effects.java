@@ -351,6 +351,7 @@ final class Effects {
               () -> host.taints.clear(),
               () -> host.labels.remove(Clusters.CONTROL_PLANE_LABEL),
               () -> host.labels.remove(RoleChange.LABEL));
+      case RemovalAction.DeleteMember _ -> List.of(host::cleanMember);
       case RemovalAction.Cordon _ -> List.of(() -> host.cordoned = true);
       case RemovalAction.Drain _ -> List.of(this::drain);
       case RemovalAction.StopControlPlane _ -> List.of(this::stop);

@@ -311,6 +311,16 @@ class KubeadmChainIT {
     lab.kubectl("create", "configmap", "afterwards");
   }
 
+  @Test
+  @Order(12)
+  void itIssuesAKubeconfigAndIsReset(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = inventory("k8s-node1");
+    Teardown.aNewKubeconfigWorks(lab, kubegraft, "k8s-node1", inventory);
+    Teardown.aKilledResetResumes(
+        lab, kubegraft, "kubernetes", List.of("k8s-node1", "k8s-node4"), inventory);
+  }
+
   private static String members(Lab lab) {
     return lab.must(
         "k8s-node1",

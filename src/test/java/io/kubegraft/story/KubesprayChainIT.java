@@ -371,6 +371,16 @@ class KubesprayChainIT {
         .isEqualTo(lab.must("k8s-node2", "sha256sum </usr/local/bin/kubelet"));
   }
 
+  @Test
+  @Order(12)
+  void itIssuesAKubeconfigAndIsReset(Lab lab) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String inventory = inventory(List.of("k8s-node2"));
+    Teardown.aNewKubeconfigWorks(lab, kubegraft, "k8s-node2", inventory);
+    Teardown.aKilledResetResumes(
+        lab, kubegraft, "cluster.local", List.of("k8s-node2", "k8s-node4"), inventory);
+  }
+
   private static String inventory(List<String> controlPlanes) {
     Path file = state.resolve(controlPlanes.size() + ".ini");
     LocalProgram.write(

@@ -15,10 +15,6 @@ class RolesIT {
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node4", "k8s-node5");
 
-  /// Makes `kubeadm join` report a failure after it has done all its work.
-  private static final String BREAK_JOIN =
-      "mv %1$s %1$s.real; printf '#!/bin/sh\\n%1$s.real \"$@\"; [ \"$1\" != join ]\\n' >%1$s; chmod +x %1$s";
-
   @TempDir Path here;
   @TempDir Path there;
 
@@ -100,7 +96,11 @@ class RolesIT {
   }
 
   private void aFailedJoinLeavesAWorker(Lab lab, String kubeadm, String inventory) {
-    lab.must("k8s-node4", BREAK_JOIN.formatted(kubeadm));
+    // The wrapper reports a failure after `kubeadm join` has done all its work.
+    lab.must(
+        "k8s-node4",
+        "mv %1$s %1$s.real; printf '#!/bin/sh\\n%1$s.real \"$@\"; [ \"$1\" != join ]\\n' >%1$s; chmod +x %1$s"
+            .formatted(kubeadm));
     LocalProgram.Ended failed = new Kubegraft(lab, here).run("apply", "--yes", "-i", inventory);
     assertThat(failed.oneLine())
         .as("%s", failed)

@@ -6,6 +6,8 @@ import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.etcd.EtcdApi;
+import io.kubegraft.observe.host.TiesProbe;
+import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.RemovalAction.CleanMember;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -14,6 +16,7 @@ import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Stops etcd for good on the host of a member that was removed, and deletes what made it one: its
 /// data, its configuration, and its keys, etcd's CA's among them.
@@ -24,13 +27,33 @@ public final class MemberCleaning implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final Host host;
-  private final EtcdApi etcd;
-  private final CleanMember action;
+  private final boolean nodeStays;
+
+  /// Why the data must stay. If it need not, it is marked for deletion afterwards.
+  private final Function<EtcdData, Optional<String>> objection;
 
   public MemberCleaning(Host host, EtcdApi etcd, CleanMember action) {
+    this(host, action.nodeStays(), data -> stillAMember(etcd, data));
+  }
+
+  public MemberCleaning(Host host, RemovalAction.DeleteMember action) {
+    this(
+        host,
+        false,
+        data -> {
+          if (!TiesProbe.read(host).mayDeleteMember(action.etcdCas())) {
+            return Optional.of("no API server of this cluster trusts that member's CA");
+          }
+          data.markRemoving("reset");
+          return Optional.empty();
+        });
+  }
+
+  private MemberCleaning(
+      Host host, boolean nodeStays, Function<EtcdData, Optional<String>> objection) {
     this.host = host;
-    this.etcd = etcd;
-    this.action = action;
+    this.nodeStays = nodeStays;
+    this.objection = objection;
   }
 
   @Override
@@ -52,7 +75,8 @@ public final class MemberCleaning implements Work {
           Next.apply().as("shows how to remove that member"));
     }
     EtcdData data = EtcdData.of(host, EtcdPeerList.read(host));
-    objection(data)
+    objection
+        .apply(data)
         .ifPresent(why -> {
           throw new StepException(
               Code.ETCD_REMOVAL,
@@ -68,7 +92,7 @@ public final class MemberCleaning implements Work {
     data.clearRemoved();
     host.must(
         Script.of("delete the keys of the etcd member", "graft/etcd/delete-keys.sh")
-            .with("stays", action.nodeStays() ? 1 : 0),
+            .with("stays", nodeStays ? 1 : 0),
         LIMIT);
     // Last: without it nobody would know where the data are.
     host.must(
@@ -81,7 +105,7 @@ public final class MemberCleaning implements Work {
   /// kubeadm's own. Its node leaves, too: a kubelet that went on would start it again, and then
   /// with an empty folder. The keys go with those of the API server beside it.
   private String cleanedPod(EtcdData data, Progress progress) {
-    if (action.nodeStays()) {
+    if (nodeStays) {
       host.must("[ ! -e %1$s ] || mv %1$s %2$s".formatted(EtcdEnv.POD, EtcdEnv.POD_KEPT), LIMIT);
     } else {
       Processes.endKubelet(host);
@@ -89,7 +113,7 @@ public final class MemberCleaning implements Work {
     Processes.end(host, List.of("etcd"));
     progress.at("deleting its data");
     data.clearRemoved();
-    if (action.nodeStays()) {
+    if (nodeStays) {
       host.must(
           Script.of("delete the keys of etcd")
               .with("manifest", EtcdEnv.POD_KEPT)
@@ -99,11 +123,11 @@ public final class MemberCleaning implements Work {
     }
     // Last: without it nobody would know where the data are.
     host.must("rm -f " + EtcdEnv.POD + " " + EtcdEnv.POD_KEPT, LIMIT);
-    return (action.nodeStays() ? "etcd" : "etcd and the kubelet")
+    return (nodeStays ? "etcd" : "etcd and the kubelet")
         + " stopped; its data is deleted, snapshots are kept";
   }
 
-  private Optional<String> objection(EtcdData data) {
+  private static Optional<String> stillAMember(EtcdApi etcd, EtcdData data) {
     Optional<String> id = data.removing();
     if (id.isEmpty()) {
       return data.look() instanceof EtcdData.Content.Empty

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /// The roles and bindings that `kubeadm upgrade apply` writes each time.
 public final class KubeadmPermissions {
+  /// The group of admin.conf from 1.29 on, and the name of its binding.
+  public static final String CLUSTER_ADMINS = "kubeadm:cluster-admins";
+
   /// Newer kubeadms add this one, also in patch releases. API servers that they make need it.
   public static final String TO_KUBELETS = "kubeadm:apiserver-kubelet-client";
 
@@ -138,7 +141,11 @@ public final class KubeadmPermissions {
 
   /// Creates the binding that `kubeadm upgrade apply` adds in 1.29.
   public void bindClusterAdmins() {
-    bind("kubeadm:cluster-admins", "cluster-admin", "Group", "kubeadm:cluster-admins");
+    bind(CLUSTER_ADMINS, "cluster-admin", "Group", CLUSTER_ADMINS);
+  }
+
+  public boolean bindsClusterAdmins() {
+    return once.rbac().clusterRoleBindings().withName(CLUSTER_ADMINS).get() != null;
   }
 
   private void bind(String name, String role, String kind, String subject) {

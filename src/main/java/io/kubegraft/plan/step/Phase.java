@@ -59,6 +59,9 @@ public enum Phase {
   REFERENCES("Configuration that refers to removed hosts", true),
   DEMOTE("Demote to workers", false),
   DELETE("Delete", true),
+  RESET_WORKERS("Reset the workers", true),
+  RESET_STOP("Stop the control planes", false),
+  RESET_ETCD("Delete etcd", true),
   CLEAN("Clean the hosts", true);
 
   private final String title;
@@ -96,5 +99,10 @@ public enum Phase {
   /// Whether its hosts take turns all the same: each gets all of its steps before the next one.
   public boolean inTurn() {
     return this == NODE_UPGRADE || this == REBOOT;
+  }
+
+  /// Whether only a reset of the whole cluster has it.
+  public boolean resets() {
+    return this == RESET_WORKERS || this == RESET_STOP || this == RESET_ETCD;
   }
 }

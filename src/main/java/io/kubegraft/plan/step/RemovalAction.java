@@ -233,6 +233,26 @@ public sealed interface RemovalAction extends Action {
     }
   }
 
+  /// Stops an etcd member of a cluster that is being reset, and deletes its data and keys.
+  ///
+  /// @param etcdCas digests of the CA files that the cluster's API servers trust
+  record DeleteMember(List<String> etcdCas) implements RemovalAction {
+    public DeleteMember {
+      etcdCas = List.copyOf(etcdCas);
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "etcd-delete", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+    }
+
+    @Override
+    public String inWords() {
+      return "stop etcd, and delete its data, configuration and keys";
+    }
+  }
+
   /// Its kubelet is stopped for good, and then the Node object deleted.
   ///
   /// @param controlPlane whether its API server, controller manager and scheduler are stopped, too

@@ -62,6 +62,9 @@ public record PlanSummary(
   }
 
   private static Optional<String> deed(Plan plan) {
+    if (plan.steps().stream().anyMatch(step -> step.part().phase().resets())) {
+      return Optional.of("destroy the cluster on " + Names.count(plan.leavers().size(), "host"));
+    }
     return plan.steps().reversed().stream()
         .flatMap(step ->
             switch (step.action()) {

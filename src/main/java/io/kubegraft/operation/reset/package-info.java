@@ -1,0 +1,5 @@
+/// `kubegraft reset`.
+@NullMarked
+package io.kubegraft.operation.reset;
+
+import org.jspecify.annotations.NullMarked;
