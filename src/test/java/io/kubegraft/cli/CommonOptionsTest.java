@@ -33,6 +33,7 @@ class CommonOptionsTest {
           "certs rotate ca",
           "backup --into FOLDER --password-file FOLDER/password",
           "defrag",
+          "reset",
           "restore " + BACKUP,
           "recover");
 
