@@ -175,14 +175,16 @@ class FetchCommandTest {
   @CsvSource({
     "latest, `latest` is not a released Kubernetes version",
     "1.37.0-rc.1, `1.37.0-rc.1` is not a released Kubernetes version",
-    "1.29, 1.29 is too old: kubegraft fetches 1.30 and newer",
-    "v1.29.15, v1.29.15 is too old: kubegraft fetches 1.30 and newer",
+    "1.25, 1.25 is too old: kubegraft fetches 1.26 and newer",
+    "v1.25.16, v1.25.16 is too old: kubegraft fetches 1.26 and newer",
   })
   void aWordThatIsNoVersionIsRefusedBeforeAnythingIsAsked(String word, String said) {
     Cli ran = fetch("1.37", word);
 
     assertThat(ran.exit()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(ran.complaint()).contains(said, "Next: kubegraft fetch 1.3");
+    assertThat(ran.complaint())
+        .contains(said)
+        .containsPattern("Next: kubegraft fetch 1\\.(26|37) ");
     assertThat(server.requests()).isEmpty();
   }
 
