@@ -58,7 +58,7 @@ class SuiteTest {
   @Test
   void theChainsCallEveryCommand() {
     String chains =
-        Stream.of("KubesprayChainIT", "KubeadmChainIT", "NextMinor", "Kubegraft")
+        Stream.of("KubesprayChainIT", "KubeadmChainIT", "NextMinor", "Teardown", "Kubegraft")
             .map(name -> LocalProgram.read(Path.of(StoryClass.SOURCES, name + ".java")))
             .collect(Collectors.joining())
             .replaceAll("\\s", "");
