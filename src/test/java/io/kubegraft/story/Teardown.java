@@ -41,7 +41,7 @@ final class Teardown {
         .contains("the cluster is " + name, "the namespaces default");
     String[] reset = {"reset", "--confirm", name, "-i", inventory};
     kubegraft.killedAt("etcd-delete", "", reset);
-    System.out.println(kubegraft.run(reset).mustBeOk());
+    kubegraft.run(reset).mustBeOk();
     for (String host : hosts) {
       assertThat(
               lab.must(

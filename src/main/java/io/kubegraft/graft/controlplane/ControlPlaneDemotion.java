@@ -47,8 +47,7 @@ public final class ControlPlaneDemotion implements Work {
     boolean another =
         api.nodes().all().stream()
             .anyMatch(node ->
-                node.controlPlane()
-                    && !RoleChange.isUnfinished(node)
+                RoleChange.isEstablishedControlPlane(node)
                     && !node.name().equals(action.nodeName()));
     if (!another) {
       throw new StepException(

@@ -261,7 +261,7 @@ public final class Removal {
             .map(Node::name)
             .collect(Collectors.toSet());
     if (state.nodes().stream()
-        .filter(node -> node.controlPlane() && !RoleChange.isUnfinished(node))
+        .filter(RoleChange::isEstablishedControlPlane)
         .allMatch(node -> leaving.contains(node.name()))) {
       return Optional.of(
           new Refusal(

@@ -60,7 +60,7 @@ public final class Newcomers {
   public static boolean isPromoted(HostSpec host, ClusterState state) {
     return host.is(Role.CONTROL_PLANE)
         && liveNode(host, state)
-            .filter(node -> !node.controlPlane() || RoleChange.isUnfinished(node))
+            .filter(node -> !RoleChange.isEstablishedControlPlane(node))
             .isPresent();
   }
 
@@ -89,10 +89,7 @@ public final class Newcomers {
     return where(
         spec,
         Scope.everything(),
-        host ->
-            liveNode(host, state)
-                .filter(node -> node.controlPlane() && !RoleChange.isUnfinished(node))
-                .isPresent());
+        host -> liveNode(host, state).filter(RoleChange::isEstablishedControlPlane).isPresent());
   }
 
   /// The same for workers.

@@ -17,6 +17,11 @@ public final class RoleChange {
     return node.labels().containsKey(LABEL);
   }
 
+  /// Whether the node is a control plane that is neither being promoted nor demoted.
+  public static boolean isEstablishedControlPlane(Node node) {
+    return node.controlPlane() && !isUnfinished(node);
+  }
+
   /// Whether the node may have any part of a control plane.
   public static boolean mayBeControlPlane(Node node) {
     return node.controlPlane() || isUnfinished(node);

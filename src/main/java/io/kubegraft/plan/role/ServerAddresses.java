@@ -24,8 +24,7 @@ public final class ServerAddresses {
   public static NavigableMap<String, String> byNode(ClusterSpec spec, ClusterState state) {
     NavigableMap<String, String> servers = new TreeMap<>();
     state.nodes().stream()
-        .filter(node ->
-            node.controlPlane() && !Grafting.isUnfinished(node) && !RoleChange.isUnfinished(node))
+        .filter(node -> RoleChange.isEstablishedControlPlane(node) && !Grafting.isUnfinished(node))
         .forEach(
             node -> of(node, spec, state).ifPresent(server -> servers.put(node.name(), server)));
     return servers;
