@@ -70,8 +70,12 @@ artefact_names() {
     trees+=("$lib/makers/kubespray.sh" "$files/site")
     more=("$SITE_SERVICES")
   fi
-  START=start-$ERA-$MAKER-$(key_of "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" "${more[@]}" \
-    "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")")
+  if [ "$MAKER" = nobody ]; then
+    START=blank-$(key_of "$IMAGES" "$(hash_of "$make/blank.sh" "$lib/host-files.sh")")
+  else
+    START=start-$ERA-$MAKER-$(key_of "${PARTS[@]}" "$BASE" "$IMAGES" "$ERA_KUBELET" "${more[@]}" \
+      "$(hash_of "$make/start.sh" "$lib/makers/$MAKER.sh" "${trees[@]}" "$files/guest" "$files/cluster")")
+  fi
   export BASE IMAGES PLAIN_BASE PLAIN_IMAGES START PART_FOLDERS
 }
 

@@ -62,7 +62,11 @@ make_artefacts() {
   ! is_site || site_make_hosts
   make_images
   end_lab
-  artefact "$START" 'starting cluster: three hosts, kubeadm init and two joins' "$LAB_DIR/make/start.sh"
+  if [ "$MAKER" = nobody ]; then
+    artefact "$START" 'six blank hosts' "$LAB_DIR/make/blank.sh"
+  else
+    artefact "$START" 'starting cluster: three hosts, kubeadm init and two joins' "$LAB_DIR/make/start.sh"
+  fi
 }
 
 # make_base_while COMMAND: debootstrap uses one core at most, so it runs in the background.
@@ -163,7 +167,7 @@ start_lab() {
   done
   for host in "${LAB_HOSTS[@]}"; do [ -e "$RUN/$host/pid" ] || start_host "$host"; done
   for host in "${LAB_HOSTS[@]}"; do host_wait_booted "$host"; done
-  wait_cluster_ready "$since" 180
+  [ "$MAKER" = nobody ] || wait_cluster_ready "$since" 180
   ! is_site || wait_until_told 120 "$RUN/not-ready" site_has_metrics || fail "metrics-server does not know all nodes: $(cat "$RUN/not-ready")"
   echo "$ERA" >"$RUN/era"
   echo "$LAB_ETCD" >"$RUN/etcd"
@@ -176,7 +180,7 @@ start_lab() {
 # it from ever coming to its end.
 start_is_over() {
   host_wait_booted "$1"
-  [ "$1" = "$LAB_CONTROL_PLANE" ] || return 0
+  [[ $1 = "$LAB_CONTROL_PLANE" && $MAKER != nobody ]] || return 0
   wait_until_told 180 "$RUN/not-ready" api_server_is_ready || fail "the API server is not ready: $(cat "$RUN/not-ready")"
 }
 api_server_is_ready() { host_sh "$LAB_CONTROL_PLANE" kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /readyz; }

@@ -15,6 +15,7 @@ left_usual() {
     cni-plugins-* | runc-*) echo 12 ;;
     site-programs-*) echo 200 ;;
     start-*) echo 60 ;;
+    blank-*) echo 5 ;;
     *) echo 40 ;;
   esac
 }

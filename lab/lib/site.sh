@@ -12,7 +12,7 @@ is_site() { [ "$MAKER" = "$SITE_MAKER" ]; }
 # The site has a base and images of its own, made from the plain ones.
 site_names() {
   local make=$LAB_DIR/make lib=$LAB_DIR/lib files=$LAB_DIR/files
-  SITE_PROGRAMS=site-programs-$(hash_of "$make/site-programs.sh" "$LAB_DIR/programs/site")
+  SITE_PROGRAMS=$(site_programs_name)
   BASE=site-base-$(key_of "$PLAIN_BASE" "$(hash_of "$make/site-base.sh" "$make/flavour.sh" "$files/site/base")")
   IMAGES=site-images-$ERA-$(key_of "$PLAIN_IMAGES" "$SITE_PROGRAMS" "$(hash_of "$make/site-images.sh" "$lib/image.sh" "$files/site/images")")
   SITE_SERVICES=site-services-$(key_of "$BASE" "$ERA_COREDNS" "$SITE_REGISTRY ${SITE_PACKAGES[*]}" \
@@ -27,9 +27,16 @@ site_make_hosts() {
   artefact "$SITE_SERVICES" "the site's registry, proxy and packages" "$LAB_DIR/make/site-services.sh" "$CACHE/$BASE/root"
 }
 
-site_make_images() {
+site_programs_name() { echo "site-programs-$(hash_of "$LAB_DIR/make/site-programs.sh" "$LAB_DIR/programs/site")"; }
+
+site_make_programs() {
+  SITE_PROGRAMS=$(site_programs_name)
   [ -d "$CACHE/$SITE_PROGRAMS" ] || go_get
   artefact "$SITE_PROGRAMS" 'flanneld and metrics-server from their Go modules' "$LAB_DIR/make/site-programs.sh"
+}
+
+site_make_images() {
+  site_make_programs
   artefact "$IMAGES" 'container images of the site' "$LAB_DIR/make/site-images.sh" "$CACHE/$PLAIN_IMAGES" "$CACHE/$SITE_PROGRAMS"
 }
 
