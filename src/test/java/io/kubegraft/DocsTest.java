@@ -111,7 +111,7 @@ class DocsTest {
     Set<String> kinds = new TreeSet<>();
     try (Stream<Path> files = Files.list(Path.of("src/main/java/io/kubegraft/plan/step"))) {
       for (Path file : files.toList()) {
-        Pattern.compile("new Handling\\(([^,]*),")
+        Pattern.compile("(?:new Handling|return open)\\(([^,;]*)[,;]")
             .matcher(Files.readString(file))
             .results()
             .forEach(found -> kinds.addAll(between('"', found.group(1))));

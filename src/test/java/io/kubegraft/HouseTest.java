@@ -49,6 +49,7 @@ class HouseTest {
           entry(
               "operation",
               Set.of(
+                  "layout",
                   "backup",
                   "problem",
                   "time",
@@ -65,13 +66,15 @@ class HouseTest {
                   "session")),
           entry("release", Set.of("problem")),
           entry("remote", Set.of("time", "problem")),
-          entry("plan", Set.of("problem", "inventory", "cluster", "release")),
+          entry("layout", Set.of("inventory", "cluster", "release")),
+          entry("plan", Set.of("problem", "inventory", "cluster", "release", "layout")),
           entry("diagram", Set.of("problem", "inventory", "cluster", "plan")),
           entry("observe", Set.of("time", "problem", "remote", "cluster")),
           entry(
               "graft",
               Set.of(
-                  "backup", "time", "problem", "remote", "observe", "cluster", "plan", "release")),
+                  "layout", "backup", "time", "problem", "remote", "observe", "cluster", "plan",
+                  "release")),
           entry(
               "run",
               Set.of(
@@ -108,6 +111,7 @@ class HouseTest {
           entry(
               "cli",
               Set.of(
+                  "layout",
                   "backup",
                   "time",
                   "problem",
@@ -181,7 +185,15 @@ class HouseTest {
               "plan.replace",
               Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.grow", "plan.remove"))
                   .collect(Collectors.toSet())),
-          entry("operation.grow", Set.of()),
+          entry("operation.grow", Set.of("operation.fetch")),
+          entry(
+              "plan.create",
+              Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.backup", "plan.upgrade"))
+                  .collect(Collectors.toSet())),
+          entry(
+              "operation.create",
+              Set.of("operation.certificates", "operation.fetch", "operation.grow")),
+          entry("graft.create", Set.of("graft.step", "graft.join", "graft.node", "graft.trial")),
           entry("operation.remove", Set.of()),
           entry("operation.replace", Set.of("operation.grow", "operation.remove")),
           entry("operation.endpoint", Set.of()),

@@ -21,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -32,6 +34,14 @@ public final class BackupReader {
   private static final long LARGEST_MANIFEST = 1 << 20;
   private static final long LARGEST_KEYS = 256 << 20;
 
+  private static final long LARGEST_HOST_FILES = 128 << 20;
+
+  /// @param hosts the files of each host, by absolute path. They include keys.
+  public record WithFiles(BackupContents contents, Map<String, Map<String, byte[]>> hosts) {}
+
+  private final Map<String, Map<String, byte[]>> hosts = new TreeMap<>();
+  private boolean keepsFiles;
+  private long keptBytes;
   private final Path file;
   private final Optional<Consumer<InputStream>> receiver;
   private final List<String> hostFiles = new ArrayList<>();
@@ -48,6 +58,13 @@ public final class BackupReader {
   /// @throws BackupException unless it is whole
   public static BackupContents inspect(Path file, BackupKey key) {
     return new BackupReader(file, Optional.empty()).read(key);
+  }
+
+  /// The same, and keeps the hosts' files in memory.
+  public static WithFiles withFiles(Path file, BackupKey key) {
+    BackupReader reader = new BackupReader(file, Optional.empty());
+    reader.keepsFiles = true;
+    return new WithFiles(reader.read(key), reader.hosts);
   }
 
   /// Hands its snapshot on. That may be used only when this has returned.
@@ -136,6 +153,17 @@ public final class BackupReader {
                           .lines()));
     } else if (name.startsWith(BackupWriter.HOSTS) && !entry.isDirectory()) {
       hostFiles.add(Reported.line(name));
+      String[] parts = name.split("/", 3);
+      if (keepsFiles && parts.length == 3) {
+        keptBytes += entry.getRealSize();
+        if (keptBytes > LARGEST_HOST_FILES) {
+          return Optional.of(
+              "has more than %d MiB of host files".formatted(LARGEST_HOST_FILES >> 20));
+        }
+        hosts
+            .computeIfAbsent(Reported.line(parts[1]), _ -> new TreeMap<>())
+            .put("/" + parts[2], content.readAllBytes());
+      }
     }
     return Optional.empty();
   }

@@ -1,6 +1,7 @@
 package io.kubegraft.cli;
 
 import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.ArtifactsOption;
 import io.kubegraft.cli.option.ClusterOptions;
 import io.kubegraft.cli.option.CommandLineText;
 import io.kubegraft.cli.option.DowntimeOption;
@@ -121,6 +122,7 @@ final class ApplyCommand implements Callable<Integer>, InventoryCommand {
             CommandLineText.isOf(option, ClusterOptions.class)
                 || CommandLineText.isOf(option, InventoryOptions.class)
                 || CommandLineText.isOf(option, StageOption.class)
+                || CommandLineText.isOf(option, ArtifactsOption.class)
                 || CommandLineText.isOf(option, DowntimeOption.class)
                 || (CommandLineText.isOf(option, SourceOptions.class)
                     && !CommandLineText.isVariables(option)))

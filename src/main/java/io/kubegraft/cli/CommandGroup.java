@@ -23,8 +23,9 @@ import picocli.CommandLine;
 /// All commands, under their headings in `kubegraft --help`.
 enum CommandGroup {
   NODES(
-      "Add and remove nodes",
+      "Create and scale a cluster",
       List.of(
+          CreateCommand.class,
           PlanCommand.class,
           ApplyCommand.class,
           RemoveCommand.class,

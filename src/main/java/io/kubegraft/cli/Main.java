@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 @Command(
     name = "kubegraft",
     description = {
-      "Adds, removes, replaces and upgrades the nodes of live Kubernetes clusters, over SSH, from"
+      "Creates, scales, upgrades and repairs Kubernetes clusters, over SSH, from"
           + " your Ansible inventory.",
       "To try it without a cluster, run ./kubegraft demo in a source checkout."
     },

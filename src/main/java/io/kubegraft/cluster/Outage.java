@@ -22,6 +22,11 @@ public record Outage(SequencedMap<String, Seen> hosts, EtcdState etcd, Optional<
   /// @param api the API server on it; empty where the inventory has no control plane there
   /// @param toLogIn what to do where the host answers and refuses the login; none where it is off
   public record Seen(Health login, Optional<Health> api, Next toLogIn) {
+    /// The inventory lists it as a control plane, and it has none.
+    public static final Seen BLANK =
+        new Seen(
+            Health.healthy(), Optional.of(new Health.Unhealthy("there is no control plane on it")));
+
     public Seen(Health login, Optional<Health> api) {
       this(login, api, Next.none());
     }

@@ -1,11 +1,19 @@
 package io.kubegraft.graft;
 
 import io.kubegraft.backup.BackupKey;
+import io.kubegraft.cluster.host.CreationState;
 import io.kubegraft.graft.certificates.CertificateRenewal;
 import io.kubegraft.graft.controlplane.ApiServerFollow;
 import io.kubegraft.graft.controlplane.ControlPlanePause;
+import io.kubegraft.graft.controlplane.KubeconfigServers;
+import io.kubegraft.graft.controlplane.ProxyUpstreams;
+import io.kubegraft.graft.copy.CopyRoutes;
+import io.kubegraft.graft.create.AddonWork;
+import io.kubegraft.graft.create.ControlPlaneWork;
+import io.kubegraft.graft.create.HostSetupWork;
 import io.kubegraft.graft.etcd.BackupTaking;
 import io.kubegraft.graft.etcd.DataCopy;
+import io.kubegraft.graft.etcd.EtcdCertificates;
 import io.kubegraft.graft.etcd.EtcdSnapshot;
 import io.kubegraft.graft.etcd.LoneMember;
 import io.kubegraft.graft.etcd.MemberCleaning;
@@ -13,22 +21,32 @@ import io.kubegraft.graft.etcd.MemberRestore;
 import io.kubegraft.graft.etcd.OwnStore;
 import io.kubegraft.graft.etcd.SnapshotRestore;
 import io.kubegraft.graft.etcd.StandingAside;
+import io.kubegraft.graft.host.Preparation;
+import io.kubegraft.graft.image.ImageCopy;
+import io.kubegraft.graft.image.ReleaseCopy;
+import io.kubegraft.graft.image.ReleaseSending;
 import io.kubegraft.graft.node.ControlPlaneStop;
 import io.kubegraft.graft.node.HostCleaning;
 import io.kubegraft.graft.node.NodeRestart;
 import io.kubegraft.graft.node.RestoredNode;
+import io.kubegraft.graft.node.RuntimeStart;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
+import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StoreAction;
+import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Where steps are done that need the hosts alone, and no live cluster.
 public final class OfflineWorkFactory {
@@ -36,8 +54,18 @@ public final class OfflineWorkFactory {
 
   private final Optional<BackupKey> key;
 
+  private final CopyRoutes routes;
+  private final Function<String, ProxyVariables> proxies;
+
   /// @param key of the backups that steps read or write
-  public OfflineWorkFactory(Fleet fleet, Optional<BackupKey> key) {
+  /// @param proxies for package managers, by host
+  public OfflineWorkFactory(
+      Fleet fleet,
+      Optional<BackupKey> key,
+      CopyRoutes routes,
+      Function<String, ProxyVariables> proxies) {
+    this.routes = routes;
+    this.proxies = proxies;
     this.key = key;
     this.fleet = fleet;
   }
@@ -46,6 +74,17 @@ public final class OfflineWorkFactory {
   public Work workFor(Step step) {
     Host host = fleet.host(step.host());
     return switch (step.action()) {
+      case Action.Prepare prepare -> new Preparation(host, prepare, proxies.apply(host.name()));
+      case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);
+      case Action.LoadImages images ->
+          routes.inTurn(host, new ImageCopy(routes, fleet.host(images.donor()), host, images));
+      case UpgradeAction.CopyRelease release ->
+          new ReleaseCopy(routes, fleet.host(release.donor()), host, release);
+      case EtcdAction.Certificates pairs ->
+          new EtcdCertificates(fleet.host(pairs.signer()), host, pairs);
+      case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);
+      case ControlPlaneAction.Kubeconfigs kubeconfigs -> new KubeconfigServers(host, kubeconfigs);
+      case CreateAction action -> workFor(host, action);
       case RecoveryAction action -> workFor(host, action);
       case CertificateAction action -> CertificateRenewal.workFor(fleet, host, action);
       case BackupAction action -> workFor(host, action);
@@ -91,6 +130,37 @@ public final class OfflineWorkFactory {
       case RecoveryAction.BecomeAlone alone -> new LoneMember(host, alone);
       case RecoveryAction.RestoreSnapshot restore -> new SnapshotRestore(host, restore);
       case RecoveryAction.Follow follow -> new ApiServerFollow(host, follow);
+    };
+  }
+
+  private Work workFor(Host host, CreateAction action) {
+    HostSetupWork setup = new HostSetupWork(host);
+    ControlPlaneWork plane = new ControlPlaneWork(host);
+    AddonWork addons = new AddonWork(host);
+    return switch (action) {
+      case CreateAction.Claim claim -> Work.of(_ -> setup.claim(claim));
+      case CreateAction.Upload upload -> new ReleaseSending(host, upload.release());
+      case CreateAction.Install install -> Work.of(_ -> setup.install(install));
+      case CreateAction.WriteFiles files -> Work.of(_ -> setup.write(files));
+      case CreateAction.RestoreFiles files -> Work.of(_ -> setup.restore(files, key.orElseThrow()));
+      case CreateAction.EtcdCa _ -> Work.of(_ -> setup.etcdCa());
+      case CreateAction.ClusterKeys keys -> Work.of(_ -> setup.clusterKeys(keys));
+      case CreateAction.RestoreMember member -> Work.of(_ -> setup.restoreMember(member));
+      case CreateAction.StartMember _ -> Work.of(_ -> setup.startMember());
+      case CreateAction.Init init -> Work.waiting(progress -> plane.init(init, progress));
+      case CreateAction.AwaitEndpoint endpoint ->
+          Work.waiting(progress -> plane.awaitEndpoint(endpoint, progress));
+      case CreateAction.KubeProxy proxy -> Work.of(_ -> addons.kubeProxy(proxy));
+      case CreateAction.Manifest manifest -> Work.of(_ -> addons.manifest(manifest));
+      case CreateAction.Chart chart -> Work.of(_ -> addons.chart(chart));
+      case CreateAction.Adopt adopt -> Work.of(_ -> plane.adopt(adopt));
+      case CreateAction.AwaitNode node -> Work.waiting(progress -> plane.awaitNode(node, progress));
+      case CreateAction.Deployment deployment ->
+          Work.waiting(progress -> plane.deployment(deployment, progress));
+      case CreateAction.HandOver _ -> Work.of(_ -> setup.advanceTo(CreationState.Stage.JOINING));
+      case CreateAction.Complete _ -> Work.of(_ -> setup.advanceTo(CreationState.Stage.DONE));
+      case CreateAction.SmokeTest _ ->
+          throw new IllegalArgumentException("a smoke test needs a live cluster");
     };
   }
 }

@@ -32,6 +32,7 @@ import io.kubegraft.graft.controlplane.SharedFiles;
 import io.kubegraft.graft.controlplane.WorkerMark;
 import io.kubegraft.graft.controlplane.WorkerPromotion;
 import io.kubegraft.graft.copy.CopyRoutes;
+import io.kubegraft.graft.create.ControlPlaneWork;
 import io.kubegraft.graft.etcd.EtcdCertificates;
 import io.kubegraft.graft.etcd.EtcdFiles;
 import io.kubegraft.graft.etcd.EtcdPeerList;
@@ -49,7 +50,6 @@ import io.kubegraft.graft.etcd.MemberUpgrade;
 import io.kubegraft.graft.etcd.NetworkStoreWork;
 import io.kubegraft.graft.etcd.StackedMember;
 import io.kubegraft.graft.etcd.V2Shutdown;
-import io.kubegraft.graft.host.Preparation;
 import io.kubegraft.graft.image.ImageCopy;
 import io.kubegraft.graft.image.ReleaseCopy;
 import io.kubegraft.graft.image.ReleaseSending;
@@ -73,7 +73,6 @@ import io.kubegraft.graft.node.PackageInstall;
 import io.kubegraft.graft.node.PodTrouble;
 import io.kubegraft.graft.node.ProgramCopy;
 import io.kubegraft.graft.node.RuncUpgrade;
-import io.kubegraft.graft.node.RuntimeStart;
 import io.kubegraft.graft.node.RuntimeUpgrade;
 import io.kubegraft.graft.node.ServiceStart;
 import io.kubegraft.graft.node.ServingCertificate;
@@ -99,6 +98,7 @@ import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.RebootAction;
@@ -144,7 +144,7 @@ public final class WorkFactory {
       Optional<BackupKey> key,
       RollingEngine rolling) {
     this.rolling = rolling;
-    this.offline = new OfflineWorkFactory(fleet, key);
+    this.offline = new OfflineWorkFactory(fleet, key, routes, proxies);
     this.proxies = proxies;
     this.probes = probes;
     this.routes = routes;
@@ -166,7 +166,8 @@ public final class WorkFactory {
   private Work workFor(Step step, Host host) {
     return switch (step.action()) {
       case Action.Recheck _ -> rolling.recheck(host);
-      case Action.Prepare prepare -> new Preparation(host, prepare, proxies.apply(host.name()));
+      case CreateAction.SmokeTest test ->
+          Work.waiting(progress -> new ControlPlaneWork(host).smokeTest(test, probes, progress));
       case Action.InstallPackages packages ->
           new PackageInstall(host, packages, proxies.apply(host.name()));
       case Action.CopyNodeFiles files ->
@@ -181,9 +182,6 @@ public final class WorkFactory {
           routes.inTurn(host, ImageCopy.staging(routes, fleet.host(images.donor()), host, images));
       case StageAction.Release(var release) -> new ReleaseSending(host, release, false);
       case StageAction.End end -> Work.of(_ -> new StagedHost(host).end(end));
-      case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);
-      case Action.LoadImages images ->
-          routes.inTurn(host, new ImageCopy(routes, fleet.host(images.donor()), host, images));
       case Action.Join join ->
           new JoinAfterCopies(
               routes,
@@ -208,7 +206,14 @@ public final class WorkFactory {
       case Action.OwnName names -> new OwnNames(host, names);
       case Action.AddLocalProxy proxy -> new LocalProxyStart(host, proxy);
       case Action.EnableService service -> new ServiceStart(host, service);
-      case RecoveryAction _, CertificateAction _, BackupAction _, StoreAction.OnHost _ ->
+      case Action.Prepare _,
+          Action.StartRuntime _,
+          Action.LoadImages _,
+          CreateAction _,
+          RecoveryAction _,
+          CertificateAction _,
+          BackupAction _,
+          StoreAction.OnHost _ ->
           offline.workFor(step);
       case StoreAction.Defrag defrag ->
           new MemberDefrag(

@@ -380,4 +380,9 @@ public final class Inventory {
     }
     return known;
   }
+
+  /// The first host of `kube_control_plane`, which Kubespray takes as the reference for all others.
+  public String firstControlPlane() {
+    return withKubesprayGroups().hostsOf(KubesprayGroups.CONTROL_PLANE).getFirst();
+  }
 }

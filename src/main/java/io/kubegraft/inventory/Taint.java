@@ -21,7 +21,7 @@ public record Taint(String key, Optional<String> value, String effect) {
   }
 
   /// @throws IllegalArgumentException when the text is no taint; the message says why
-  static Taint parse(String text) {
+  public static Taint parse(String text) {
     Matcher taint = TAINT.matcher(text.strip());
     if (!taint.matches()) {
       throw new IllegalArgumentException(text + " is not of the form key=value:Effect");

@@ -332,10 +332,7 @@ final class CoordinatorSearch implements AutoCloseable {
                     new Health.Unknown("no response yet; it may be slow"), Optional.empty());
             case End.Found _ -> throw new IllegalStateException(name + " was found");
             case End.Sick(var api, _) -> new Outage.Seen(Health.healthy(), api);
-            case End.New() ->
-                new Outage.Seen(
-                    Health.healthy(),
-                    Optional.of(new Health.Unhealthy("there is no control plane on it")));
+            case End.New() -> Outage.Seen.BLANK;
             case End.Out(var why, var toLogIn) ->
                 new Outage.Seen(
                     new Health.Unhealthy(why),

@@ -332,6 +332,10 @@ public enum Code {
       "The machine is a clone of a node",
       "It has the machine-id or the product UUID of a live node. Network plugins and "
           + "hypervisors identify machines by them."),
+  PORT_CLOSED(
+      Group.JOINING,
+      "A host can't reach a port of another host",
+      "A firewall drops the packets, or there is no route. Nodes need TCP 6443 of the control planes, control planes need 2379 of etcd and 10250 of all nodes, and etcd members need 2379 and 2380 of each other."),
   HOST_PORTS(
       Group.JOINING,
       "A port that the node needs is in use",
@@ -518,6 +522,10 @@ public enum Code {
       "The password or key is wrong, or the file is corrupt or not a kubegraft backup. The"
           + " whole file is checked before any host is contacted. `gpg --decrypt FILE | tar -t`"
           + " gives a second opinion."),
+  CREATE(
+      Group.STEPS,
+      "A new cluster did not come up",
+      "The message has the output of the component that failed. Fix the cause, such as a misspelt flag in the inventory, and run the same command: it keeps the CAs and etcd's data. To start again, run kubegraft reset."),
   RESTORE(
       Group.STEPS,
       "A backup can't be restored",

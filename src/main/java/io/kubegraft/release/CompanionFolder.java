@@ -21,7 +21,7 @@ public record CompanionFolder(Path root) {
     return file.companion() + "/linux-" + architecture + "/" + file.fileName();
   }
 
-  Path path(CompanionFile file, Architecture architecture) {
+  public Path path(CompanionFile file, Architecture architecture) {
     return root.resolve(place(file, architecture));
   }
 
@@ -33,22 +33,29 @@ public record CompanionFolder(Path root) {
   public Optional<StoredCompanion> stored(CompanionFile file, Architecture architecture)
       throws IOException {
     Path path = path(file, architecture);
-    if (!Files.isRegularFile(path) || !Files.isRegularFile(sumOf(path))) {
+    Optional<Sha256> sum = checksum(path);
+    return sum.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new StoredCompanion(
+                file,
+                architecture,
+                path,
+                sum.get(),
+                Files.size(path),
+                file.isImage() ? new ImageArchive(path).name() : Optional.empty(),
+                file.isArchive() && isRepacked(path)));
+  }
+
+  /// The checksum that was stored with a file; empty unless both are there.
+  static Optional<Sha256> checksum(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.isRegularFile(sumOf(file))) {
       return Optional.empty();
     }
-    long size = Files.size(path);
-    try (InputStream in = Files.newInputStream(sumOf(path))) {
+    try (InputStream in = Files.newInputStream(sumOf(file))) {
       return Sha256.listed(
-              new String(in.readNBytes(LONGEST_SUM), StandardCharsets.ISO_8859_1), file.fileName())
-          .map(sum ->
-              new StoredCompanion(
-                  file,
-                  architecture,
-                  path,
-                  sum,
-                  size,
-                  file.isImage() ? new ImageArchive(path).name() : Optional.empty(),
-                  file.isArchive() && isRepacked(path)));
+          new String(in.readNBytes(LONGEST_SUM), StandardCharsets.ISO_8859_1),
+          String.valueOf(file.getFileName()));
     }
   }
 

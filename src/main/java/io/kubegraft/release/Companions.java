@@ -159,4 +159,19 @@ public record Companions(Set<Companion> kept, Map<Companion, Version> chosen) {
                 .map(own -> "--with " + own.getKey() + "=" + own.getValue().numbers()))
         .toList();
   }
+
+  /// The newest version that goes with this Kubernetes, or else the oldest in the table.
+  public static Version forNewCluster(Companion companion, Minor kubernetes) {
+    return USUAL.upTo(companion, kubernetes).reversed().stream()
+        .findFirst()
+        .orElseGet(() -> rows(companion).findFirst().orElseThrow().version());
+  }
+
+  /// The pinned patch release of a minor version.
+  public static Optional<Version> pinned(Companion companion, Minor minor) {
+    return rows(companion)
+        .map(Row::version)
+        .filter(it -> it.minor().equals(minor))
+        .reduce((_, last) -> last);
+  }
 }

@@ -25,12 +25,17 @@ final class Download {
 
   private final ReleaseSite site;
   private final URI address;
-  private final Sha256 published;
+  private final Optional<Sha256> published;
   private final Path begun;
   private final Path file;
 
   /// @param file its name in the end
   Download(ReleaseSite site, URI address, Sha256 published, Path file) {
+    this(site, address, Optional.of(published), file);
+  }
+
+  /// @param published empty if no checksum is known; an earlier part is then not resumed
+  Download(ReleaseSite site, URI address, Optional<Sha256> published, Path file) {
     this.site = site;
     this.address = address;
     this.published = published;
@@ -52,16 +57,19 @@ final class Download {
       if (isLocked(out)) {
         throw new TroubleException(new Trouble.Busy(file));
       }
+      if (published.isEmpty()) {
+        out.truncate(0);
+      }
       boolean continued = out.size() > 0;
       Sha256 found = whole(out, arrived, again);
-      if (continued && !found.equals(published)) {
+      if (continued && !found.equals(published.orElse(found))) {
         // What lay here may have been of another file, or the disk lost some of it.
         out.truncate(0);
         found = whole(out, arrived, again);
       }
-      if (!found.equals(published)) {
+      if (published.isPresent() && !found.equals(published.get())) {
         Files.delete(begun);
-        throw new TroubleException(new Trouble.Differs(address, published, found));
+        throw new TroubleException(new Trouble.Differs(address, published.get(), found));
       }
       out.force(true);
       Files.move(begun, file, StandardCopyOption.ATOMIC_MOVE);

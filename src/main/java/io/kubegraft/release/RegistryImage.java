@@ -23,7 +23,23 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /// An image in a registry, for one kind of machine. It is saved as an OCI archive, which `ctr
 /// images import` reads. Each part is compared with the digest by which it was asked for.
-record RegistryImage(ReleaseSite site, String repository, String tag, Architecture architecture) {
+///
+/// @param imageName under which containerd imports it
+record RegistryImage(
+    ReleaseSite site, String repository, String tag, Architecture architecture, String imageName) {
+  RegistryImage(ReleaseSite site, String repository, String tag, Architecture architecture) {
+    this(
+        site,
+        repository,
+        tag,
+        architecture,
+        site.base().getRawAuthority() + site.base().getRawPath() + "/" + repository + ":" + tag);
+  }
+
+  RegistryImage(ReleaseSite site, ImageReference image, Architecture architecture) {
+    this(site, image.repository(), image.version(), architecture, image.toString());
+  }
+
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int LOGIN = 401;
   private static final String DIGEST = "sha256:";
@@ -116,6 +132,11 @@ record RegistryImage(ReleaseSite site, String repository, String tag, Architectu
   private byte[] manifest() {
     URI tagged = address("manifests/" + tag);
     byte[] first = manifestAt(tagged);
+    Optional<Sha256> pinned =
+        Sha256.parse(tag.replaceFirst("^" + DIGEST, "")).filter(_ -> tag.startsWith(DIGEST));
+    if (pinned.isPresent() && !pinned.get().equals(Sha256.of(first))) {
+      throw new TroubleException(new Trouble.Differs(tagged, pinned.get(), Sha256.of(first)));
+    }
     JsonNode index = json(first).orElseThrow();
     if (!index.has("manifests")) {
       return first;
@@ -172,7 +193,7 @@ record RegistryImage(ReleaseSite site, String repository, String tag, Architectu
         .put("digest", DIGEST + Sha256.of(manifest))
         .put("size", manifest.length)
         .putObject("annotations")
-        .put("io.containerd.image.name", site.base().getRawAuthority() + "/" + path() + ":" + tag);
+        .put("io.containerd.image.name", imageName);
     Path begun = Download.begun(file);
     try (var tar = new TarArchiveOutputStream(Files.newOutputStream(begun))) {
       put(tar, "oci-layout", JSON.writeValueAsBytes(Map.of("imageLayoutVersion", "1.0.0")));

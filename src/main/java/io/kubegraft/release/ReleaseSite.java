@@ -85,8 +85,12 @@ public final class ReleaseSite implements AutoCloseable {
 
   /// What the site says that this file's checksum is.
   Sha256 checksum(URI file) {
-    // Some have the file's name behind it, as sha256sum does.
-    return text(URI.create(file + ".sha256"), text -> Sha256.parse(text.split("\\s", 2)[0]));
+    return checksumIn(URI.create(file + ".sha256"));
+  }
+
+  /// The only checksum in a file. Some have a file name after it, as sha256sum writes it.
+  Sha256 checksumIn(URI file) {
+    return text(file, text -> Sha256.parse(text.split("\\s", 2)[0]));
   }
 
   /// The same from a list of checksums.
@@ -104,6 +108,15 @@ public final class ReleaseSite implements AutoCloseable {
 
   /// @param meaning empty if it is not what such an address has
   <T> T small(URI address, Map<String, String> headers, Function<byte[], Optional<T>> meaning) {
+    return read(address, headers, LONGEST_TEXT, meaning);
+  }
+
+  /// The same for a text of up to `longest` bytes.
+  <T> T read(
+      URI address,
+      Map<String, String> headers,
+      int longest,
+      Function<byte[], Optional<T>> meaning) {
     return tries.until(
         () -> {
           HttpResponse<InputStream> response = web.ask("GET", address, headers);
@@ -111,7 +124,7 @@ public final class ReleaseSite implements AutoCloseable {
             if (response.statusCode() != OK) {
               throw new TroubleException(new Trouble.Status(address, response.statusCode()));
             }
-            byte[] content = body.start(LONGEST_TEXT);
+            byte[] content = body.start(longest);
             String text = text(content);
             return meaning
                 .apply(content)

@@ -44,7 +44,8 @@ public final class Trials {
     return has(file.path(), file.sha256());
   }
 
-  private boolean has(Path file, Sha256 sum) {
+  /// Whether a file has this checksum.
+  public boolean has(Path file, Sha256 sum) {
     return sums.computeIfAbsent(
             file,
             _ -> {

@@ -2,10 +2,13 @@ package io.kubegraft.session;
 
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
+import io.kubegraft.plan.step.CreateAction;
+import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.run.Event;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.run.RunLock;
 import io.kubegraft.view.run.Views;
@@ -22,6 +25,9 @@ public final class Change {
   private final InventoryCommand operated;
   private final Optional<AgreedPlan> agreed;
 
+  /// Whether a run has brought up a new cluster's API. The request is then planned once more.
+  private boolean handedOver;
+
   /// @param operated the command
   public Change(
       OutputFormat output,
@@ -36,6 +42,18 @@ public final class Change {
 
   /// @return the exit code
   public int carryOut(Supplier<Request> requested) {
+    int exitCode = planAndRun(requested);
+    if (!handedOver) {
+      return exitCode;
+    }
+    output.people().println();
+    exitCode = planAndRun(requested);
+    return exitCode == ExitCode.REFUSED || exitCode == ExitCode.FAILED
+        ? ExitCode.PARTIAL
+        : exitCode;
+  }
+
+  private int planAndRun(Supplier<Request> requested) {
     Path root = RunFolder.root(System.getenv());
     try (Browser browser = options.browser(root)) {
       Applications.checkProbes(options.probes());
@@ -67,7 +85,10 @@ public final class Change {
               });
           return idle(target, planned.plan());
         }
-        confirm(planned.confirmation(), target.operation());
+        // The first plan has announced the joins, but no disruption.
+        if (!handedOver || !planned.plan().disruptions().isEmpty()) {
+          confirm(planned.confirmation(), target.operation());
+        }
         return run(target, planned, root, browser, locking);
       }
     }
@@ -140,6 +161,11 @@ public final class Change {
       run.begin(target.hosts().spec(), plan, target.diagram());
       browser.show(Routes.of(run.id()), output.people());
       Target.Outcome outcome = target.run(run, plan, lock, options, operator);
+      Step last = plan.steps().getLast();
+      handedOver =
+          last.action() instanceof CreateAction.HandOver
+              && run.did(last)
+              && outcome.proof().result().outcome() != Event.Outcome.INTERRUPTED;
       return ended(
           target, run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost));
     }

@@ -5,7 +5,6 @@ import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.WorkFactory;
 import io.kubegraft.graft.copy.CopyRoutes;
-import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
@@ -26,7 +25,6 @@ import io.kubegraft.run.Watch;
 import io.kubegraft.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -184,11 +182,6 @@ final class ClusterTarget<F> extends Target {
           default -> Next.apply();
         };
     return new Outcome(run.prove(session, result, watch.map(Watch::felt), next), operator);
-  }
-
-  private ProxyVariables proxy(String host) {
-    return new ProxyVariables(
-        session.spec().host(host).map(it -> it.setup().proxy().variables()).orElse(Map.of()));
   }
 
   private Duration latency() {

@@ -29,6 +29,11 @@ public non-sealed interface HostOperation<A extends HostAccess, F> extends Opera
   /// It says which hosts are control planes or etcd hosts, and which cluster they are of.
   CertificateSurvey certificates(F found);
 
+  /// The hosts to lock, other than those that are control planes or etcd hosts already.
+  default List<String> claimedHosts(F found) {
+    return List.of();
+  }
+
   /// The lines that are shown before the plan.
   default List<String> preface(F found) {
     return List.of();

@@ -3,6 +3,7 @@ package io.kubegraft.session;
 import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.OfflineWorkFactory;
+import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.ServerProbes;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A {@link HostOperation} and its hosts.
 final class HostTarget<A extends HostAccess, F> extends Target {
@@ -92,7 +94,10 @@ final class HostTarget<A extends HostAccess, F> extends Target {
                     .filter(it -> it.roles().equals(Set.of(Role.WORKER)))
                     .isEmpty())
             .toList();
-    return new HostLocks(hosts.fleet(), core, controlPlanes());
+    return new HostLocks(
+        hosts.fleet(),
+        Stream.concat(core.stream(), operation.claimedHosts(found()).stream()).distinct().toList(),
+        controlPlanes());
   }
 
   /// Somebody may have switched a host on.
@@ -120,7 +125,12 @@ final class HostTarget<A extends HostAccess, F> extends Target {
           new RecordedRun.Means(
               hosts.fleet(),
               hosts.forks(),
-              new OfflineWorkFactory(hosts.fleet(), operation.backupKey())::workFor,
+              new OfflineWorkFactory(
+                      hosts.fleet(),
+                      operation.backupKey(),
+                      CopyRoutes.ofReleases(plan.steps()),
+                      this::proxy)
+                  ::workFor,
               new Lanes(() -> Duration.ZERO),
               lock::lost,
               lock::before,

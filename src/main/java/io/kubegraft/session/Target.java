@@ -1,10 +1,12 @@
 package io.kubegraft.session;
 
 import io.kubegraft.diagram.Diagram;
+import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.problem.Operator;
 import io.kubegraft.run.RunLock;
 import io.kubegraft.view.cluster.Proof;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -37,6 +39,11 @@ public abstract sealed class Target implements AutoCloseable permits ClusterTarg
 
   /// @param reader for whom the commands of the proof are written
   record Outcome(Proof proof, Operator reader) {}
+
+  final ProxyVariables proxy(String host) {
+    return new ProxyVariables(
+        hosts().spec().host(host).map(it -> it.setup().proxy().variables()).orElse(Map.of()));
+  }
 
   /// Called last of all, when everything is done and the operator was told so.
   void succeeded() {}

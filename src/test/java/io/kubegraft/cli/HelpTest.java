@@ -102,7 +102,7 @@ class HelpTest {
     String help = Cli.run("--help").out();
 
     assertThat(help)
-        .containsSubsequence("Add and remove nodes:", "  apply ", "Inspect:", "  status ");
+        .containsSubsequence("Create and scale a cluster:", "  apply ", "Inspect:", "  status ");
     assertThat(commands().filter(command -> command.parent() != null))
         .allSatisfy(command ->
             assertThat(help.lines().filter(line -> line.startsWith("  " + command.name() + " ")))

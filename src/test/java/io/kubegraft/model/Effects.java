@@ -18,6 +18,7 @@ import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RebootAction;
@@ -134,6 +135,7 @@ final class Effects {
       case TurnAction action -> ofTurn(action);
       case UpgradeAction action -> ofUpgrade(action);
       case RecoveryAction action -> ofRecovery(action);
+      case CreateAction _ -> throw new AssertionError("the model starts from a live cluster");
     };
   }
 

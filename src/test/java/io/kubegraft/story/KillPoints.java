@@ -9,6 +9,9 @@ enum KillPoints {
   GROWTH(
       Layout.SERVICE,
       "runtime etcd-certificates etcd-files snapshot learner promote etcd-env shared join finish proxy apiserver"),
+  CREATION(Layout.SERVICE, "upload etcd-ca cluster-keys etcd-bootstrap init manifest bootstrapped"),
+  CREATION_FROM_BACKUP(Layout.SERVICE, "restore-files etcd-restore adopt"),
+  CREATION_BY_CHART(Layout.SERVICE, "chart"),
   PROMOTION(Layout.SERVICE, "promote-worker"),
   DEMOTION(Layout.SERVICE, "demote mark-worker"),
   REMOVAL(Layout.SERVICE, "drain etcd-remove etcd-clean delete clean"),

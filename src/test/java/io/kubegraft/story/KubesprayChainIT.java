@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The life of a cluster of Kubespray: each command once. It grows to three control planes, three
 /// etcd members and three workers, and is upgraded when it is small again. It starts on Kubernetes
 /// 1.34, because 1.35 hides how older kubelets restart.
-@Story(minutes = 17)
+@Story(minutes = 19)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayChainIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
@@ -379,6 +379,25 @@ class KubesprayChainIT {
     Teardown.aNewKubeconfigWorks(lab, kubegraft, "k8s-node2", inventory);
     Teardown.aKilledResetResumes(
         lab, kubegraft, "cluster.local", List.of("k8s-node2", "k8s-node4"), inventory);
+  }
+
+  /// [CreatedChainIT] has the faults, and the rest of such a cluster's life.
+  @Test
+  @Order(13)
+  void aNewClusterIsCreatedOnTheSameHosts(Lab lab, @TempDir Path releases) {
+    Kubegraft kubegraft = new Kubegraft(lab, state);
+    String[] create =
+        Kubegraft.words(
+            List.of("create", "--yes", "-i", inventory(List.of("k8s-node2"))),
+            lab.artifacts("1.35", releases).toArray(String[]::new));
+
+    assertThat(kubegraft.run(create).mustBeOk())
+        .contains("smoke test passed", "In service: k8s-node4");
+
+    assertThat(lab.must("k8s-node2", "kubectl get configmaps"))
+        .contains("kube-root-ca.crt")
+        .doesNotContain("stored");
+    assertThat(kubegraft.run(create).mustBeOk()).contains("No changes");
   }
 
   private static String inventory(List<String> controlPlanes) {

@@ -117,6 +117,24 @@ final class Lab {
         .mustBeOk();
   }
 
+  /// Fills a directory for `create`.
+  ///
+  /// @return the options that use it
+  List<String> artifacts(String minor, Path directory, String... more) {
+    LocalProgram.start(
+            List.of(
+                Kubegraft.words(List.of(PROGRAM, "artifacts", minor, directory.toString()), more)),
+            source(isPrebuilt(minor)))
+        .await(BUILD)
+        .mustBeOk();
+    return List.of("--artifacts=" + directory, "-e", "@" + directory.resolve("lab.yml"));
+  }
+
+  /// Six blank hosts.
+  void withoutCluster() {
+    begin("--made-by", "nobody");
+  }
+
   /// Those of a folder of lab/programs; the first time they are built.
   void programs(String group, Path folder) {
     LocalProgram.start(List.of(PROGRAM, "programs", group, folder.toString()), source(false))

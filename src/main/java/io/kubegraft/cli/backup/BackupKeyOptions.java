@@ -16,7 +16,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// How a backup is opened.
-final class BackupKeyOptions {
+public final class BackupKeyOptions {
   private static final String VARIABLE = "KUBEGRAFT_BACKUP_PASSWORD";
   private static final int LONGEST = 1024;
 
@@ -38,7 +38,7 @@ final class BackupKeyOptions {
   private Optional<Path> secretKey = Optional.empty();
 
   /// Nobody is asked for the password of a file that is not there.
-  BackupKey toOpen(Path file) {
+  public BackupKey toOpen(Path file) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new InputException(
           file

@@ -3,6 +3,7 @@ package io.kubegraft.cli.option;
 import io.kubegraft.cli.login.SshOptions;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.grow.Grow;
+import io.kubegraft.operation.grow.WorkerBundles;
 import io.kubegraft.operation.replace.GrowAndRejoin;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
@@ -22,6 +23,7 @@ public final class ClusterOptions {
   @Mixin private SshOptions ssh = new SshOptions();
   @Mixin private TrialOption trial = new TrialOption();
   @Mixin private StageOption stage = new StageOption();
+  @Mixin private ArtifactsOption artifacts = new ArtifactsOption();
 
   @Option(
       names = "--donor",
@@ -53,7 +55,9 @@ public final class ClusterOptions {
 
   public Operator operator() {
     // Advice to run it again must not let a spare machine join.
-    return inventory.operator(ssh).changingBy(stage.isWanted() ? "apply --stage" : "apply");
+    return inventory
+        .operator(ssh)
+        .changingBy(stage.isWanted() ? "apply --stage" : "apply" + artifacts.words());
   }
 
   /// For whoever makes no plan.
@@ -77,7 +81,9 @@ public final class ClusterOptions {
                             acceptEven,
                             approveServing,
                             Set.copyOf(acceptedDaemonSets),
-                            trial.skipped())))),
+                            trial.skipped())),
+                    Optional.of(new WorkerBundles(read, artifacts::source))
+                        .filter(_ -> !stage.isWanted()))),
             this::operator));
   }
 }

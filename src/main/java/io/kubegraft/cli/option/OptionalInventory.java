@@ -27,6 +27,10 @@ public final class OptionalInventory {
     return sources.of(hosts);
   }
 
+  public boolean isGiven() {
+    return sources.given();
+  }
+
   public Operator operator(SshOptions ssh) {
     return sources.operator(ssh, Optional.empty());
   }

@@ -1,10 +1,12 @@
 package io.kubegraft.cli.upgrade;
 
 import io.kubegraft.cli.login.SshOptions;
+import io.kubegraft.cli.option.CommandLineText;
 import io.kubegraft.cli.option.OptionalInventory;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.fetch.AskedRelease;
 import io.kubegraft.operation.fetch.Downloads;
+import io.kubegraft.operation.fetch.FetchForInventory;
 import io.kubegraft.operation.fetch.FetchFromNode;
 import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.problem.Next;
@@ -51,9 +53,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "fetch",
     description = {
-      "Download release artifacts for an offline upgrade.",
+      "Download release artifacts for an offline upgrade or create.",
       "Downloads kubeadm, kubelet, kubectl, the control plane and kube-proxy images, and"
-          + " the matching etcd, containerd, runc and CoreDNS. Existing files are kept, and the"
+          + " the matching etcd, containerd, runc and CoreDNS. With -i instead of a VERSION, downloads all that create needs for that inventory, from its mirrors. Existing files are kept, and the"
           + " same command resumes an interrupted download. Proxies: HTTPS_PROXY, HTTP_PROXY,"
           + " NO_PROXY."
     },
@@ -62,7 +64,7 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:every release was downloaded completely",
       "3:invalid command line; nothing was downloaded",
-      "4:nothing was downloaded: the site or node does not respond or has no such version,"
+      "4:with -i, a file is missing. Otherwise nothing was downloaded: the site or node does not respond or has no such version,"
           + " or the directory is not writable",
       "5:some releases are complete, and something else is missing",
       "6:no release is complete",
@@ -70,9 +72,9 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  # The newest 1.37",
-      "  kubegraft fetch 1.37 --into releases",
-      "  # Two releases for arm64, from a mirror of dl.k8s.io",
+      "  # For a new cluster",
+      "  kubegraft fetch -i inventory.ini --into releases",
+      "  # The newest 1.36, and 1.37.2, for arm64, from a mirror of dl.k8s.io",
       "  kubegraft fetch 1.36 1.37.2 --into releases --arch arm64 --from https://mirror.example.org",
       "  # Without internet access: copy what a control plane runs, from any cluster",
       "  kubegraft fetch 1.37 --into releases --from-node k8s-node1 -i inventory.ini"
@@ -86,17 +88,17 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
   private final Patience patience;
 
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "VERSION",
       description = "For example 1.37 (its newest patch release) or 1.37.2.")
   private List<String> versions = new ArrayList<>();
 
   @Option(
       names = "--into",
-      required = true,
       paramLabel = "DIR",
-      description = "Output directory; each release gets a subdirectory.")
-  private Path into = Path.of("");
+      description =
+          "Output directory; each release gets a subdirectory (default with -i: releases).")
+  private Path into = Path.of("releases");
 
   @Option(
       names = "--from",
@@ -149,16 +151,28 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
   /// A command for a site knows no login.
   @Override
   public Operator operator() {
+    if (isForInventory()) {
+      return inventoryOptions.operator(ssh).changingBy(CommandLineText.planned(spec));
+    }
     return node.isPresent() ? inventoryOptions.operator(ssh) : Operator.unknown();
   }
 
   @Override
   public Integer call() {
+    Set<Architecture> machines =
+        new LinkedHashSet<>(architectures.isEmpty() ? List.of(Architecture.AMD64) : architectures);
+    if (isForInventory()) {
+      return forInventory(machines);
+    }
+    if (versions.isEmpty() || !isGiven("--into")) {
+      throw new InputException(
+          "fetch needs a VERSION and --into DIR, or an inventory",
+          Next.here("kubegraft fetch 1.37 --into releases")
+              .then(Next.here("kubegraft fetch -i inventory.ini")));
+    }
     refuseMixedOptions();
     List<AskedRelease> asked =
         versions.stream().map(word -> AskedRelease.of(word, this::again)).toList();
-    Set<Architecture> machines =
-        new LinkedHashSet<>(architectures.isEmpty() ? List.of(Architecture.AMD64) : architectures);
     Companions companions = beside.companions();
     Downloads downloads =
         new Downloads(
@@ -187,6 +201,27 @@ public final class FetchCommand implements Callable<Integer>, InventoryCommand {
       Problem problem = troubles().problem(e.trouble());
       throw new RefusedException(problem.code(), problem.what(), problem.next());
     }
+  }
+
+  private boolean isGiven(String option) {
+    return spec.commandLine().getParseResult().hasMatchedOption(option);
+  }
+
+  private boolean isForInventory() {
+    return versions.isEmpty() && node.isEmpty() && inventoryOptions.isGiven();
+  }
+
+  private int forInventory(Set<Architecture> machines) {
+    for (String option : List.of("--from", "--github", "--registry", "--keep", "--with")) {
+      if (isGiven(option)) {
+        throw new InputException(
+            option + " needs a VERSION",
+            Next.words("omit it: the inventory's variables name the versions and mirrors"));
+      }
+    }
+    FetchForInventory.fetch(inventoryOptions.read(List.of()), into, machines)
+        .forEach(System.out::println);
+    return ExitCode.OK;
   }
 
   private void refuseMixedOptions() {

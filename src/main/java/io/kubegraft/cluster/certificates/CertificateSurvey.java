@@ -2,6 +2,7 @@ package io.kubegraft.cluster.certificates;
 
 import io.kubegraft.problem.Problem;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,11 @@ import java.util.function.Predicate;
 /// @param unread hosts that could not be read, and why
 public record CertificateSurvey(
     long now, SortedMap<String, HostCertificates> hosts, SortedMap<String, Problem> unread) {
+
+  /// When no host was read.
+  public static CertificateSurvey none() {
+    return new CertificateSurvey(0, Collections.emptySortedMap(), Collections.emptySortedMap());
+  }
 
   /// Whether a control plane or a member of etcd is down for its certificates.
   public boolean needsRevival() {

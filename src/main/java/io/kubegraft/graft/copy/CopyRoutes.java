@@ -265,4 +265,15 @@ public final class CopyRoutes {
   private static String way(String from, String to) {
     return from + " " + to;
   }
+
+  /// For hosts that are not part of a cluster yet.
+  public static CopyRoutes ofReleases(Collection<Step> steps) {
+    Map<String, String> addresses = new HashMap<>();
+    for (Step step : steps) {
+      if (step.action() instanceof CopyRelease files) {
+        addresses.put(step.host(), files.address());
+      }
+    }
+    return new CopyRoutes(addresses);
+  }
 }

@@ -81,7 +81,12 @@ public final class Preparation implements Work {
     Expectations expectations = action.expectations();
     HostProbe.Ask ask =
         HostProbe.Ask.standard()
-            .reaching(expectations.cluster().map(it -> List.of(it.asked())).orElse(List.of()))
+            .reaching(
+                expectations
+                    .cluster()
+                    .filter(Expectations.Cluster::exists)
+                    .map(it -> List.of(it.asked()))
+                    .orElse(List.of()))
             .having(expectations.donor().stream().flatMap(donor -> donor.paths().stream()).toList())
             .withSysctls(
                 expectations.donor().map(Expectations.Donor::additionalSysctls).orElse(Set.of()))

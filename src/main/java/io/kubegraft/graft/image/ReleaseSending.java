@@ -92,8 +92,9 @@ public final class ReleaseSending implements Work {
       send(file, storing(file.name()), progress, done, total);
       done += file.bytes();
     }
+    String importing = unknown.isEmpty() ? "" : images.importing();
     for (ReleasedFile file : unknown) {
-      send(file, images.importing(), progress, done, total);
+      send(file, importing, progress, done, total);
       name(file);
       done += file.bytes();
     }

@@ -182,4 +182,9 @@ public final class PodTrouble {
       return Optional.empty();
     }
   }
+
+  /// Why a DaemonSet has no ready pod on a node.
+  public String inWords(String daemonSet, NodePods pods, Node node) {
+    return of(daemonSet, pods, node.created()).inWords();
+  }
 }

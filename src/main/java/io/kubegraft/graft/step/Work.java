@@ -33,7 +33,16 @@ public interface Work {
 
   /// A step that proves its effect as it goes, and may always be done again.
   static Work of(Function<Progress, String> doing) {
+    return of(doing, false);
+  }
+
+  private static Work of(Function<Progress, String> doing, boolean onlyWaits) {
     return new Work() {
+      @Override
+      public boolean onlyWaits() {
+        return onlyWaits;
+      }
+
       @Override
       public String act(Progress progress) {
         return doing.apply(progress);
@@ -42,6 +51,11 @@ public interface Work {
       @Override
       public void verify(Progress progress) {}
     };
+  }
+
+  /// The same for a step that an interruption may stop at any moment.
+  static Work waiting(Function<Progress, String> doing) {
+    return of(doing, true);
   }
 
   /// Where a step tells how far it is.

@@ -2,7 +2,10 @@ package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.rolling.PodState;
@@ -187,5 +190,18 @@ public final class Workloads {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /// Gives a Deployment at least this many replicas.
+  ///
+  /// @return how many are ready
+  public int scaleUp(String namespace, String name, int replicas) {
+    var resource = client.apps().deployments().inNamespace(namespace).withName(name);
+    Optional<Deployment> found = Optional.ofNullable(resource.get());
+    if (found.filter(it -> it.getSpec().getReplicas() < replicas).isPresent()) {
+      resource.patch(
+          PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"replicas\":" + replicas + "}}");
+    }
+    return found.map(Deployment::getStatus).map(status -> status.getReadyReplicas()).orElse(0);
   }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// SHA-256 of a certificate, as `openssl x509 -fingerprint -sha256` counts it (over its DER), in
 /// lower-case hex without colons.
-final class Fingerprint {
+public final class Fingerprint {
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\\s]+)-----END CERTIFICATE-----");
 
@@ -24,7 +24,7 @@ final class Fingerprint {
   }
 
   /// The same of a PEM text in base64, as kubeconfigs carry it.
-  static Optional<String> ofBase64Pem(String data) {
+  public static Optional<String> ofBase64Pem(String data) {
     return decoded(data).flatMap(pem -> ofPem(new String(pem, StandardCharsets.ISO_8859_1)));
   }
 

@@ -2,11 +2,15 @@ package io.kubegraft.operation.fetch;
 
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Problem;
 import io.kubegraft.release.Architecture;
+import io.kubegraft.release.Artifact;
+import io.kubegraft.release.ArtifactDirectory;
 import io.kubegraft.release.CompanionFetch;
 import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.CompanionFolder;
 import io.kubegraft.release.Fetch;
+import io.kubegraft.release.Mirrors;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.ReleaseFolder;
 import io.kubegraft.release.ReleaseSite;
@@ -15,6 +19,7 @@ import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
 import io.kubegraft.release.Version;
 import io.kubegraft.session.InputException;
+import io.kubegraft.session.RefusedException;
 import io.kubegraft.view.run.TransferView;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Fetches releases and companions to a folder, and shows that on standard error.
 ///
@@ -41,6 +47,26 @@ public record Downloads(
   /// @param trouble why it is not there
   public record Got(
       CompanionFile file, Architecture architecture, boolean isNew, Optional<Trouble> trouble) {}
+
+  /// From the mirrors that an inventory names.
+  public static Downloads of(Mirrors mirrors, Path folder) {
+    return new Downloads(
+        mirrors.sites(),
+        folder,
+        System.getenv(),
+        Patience.USUAL,
+        new FetchTroubles(Next.apply(), Optional.empty()),
+        Next.edit("the inventory", "fix dl_k8s_io_url, github_url, files_repo or kube_image_repo"));
+  }
+
+  /// @param otherwise how to continue without these files
+  public RefusedException refused(List<Trouble> found, Next otherwise) {
+    List<Problem> problems = troubles.problems(found);
+    return new RefusedException(
+        problems.getFirst().code(),
+        problems.stream().map(Problem::what).collect(Collectors.joining("\n")),
+        Next.all(problems.stream().map(Problem::next)).then(otherwise));
+  }
 
   /// @throws InputException if an address is none
   public void checkAddresses() {
@@ -94,6 +120,16 @@ public record Downloads(
       }
     }
     return all;
+  }
+
+  /// @return why it could not be downloaded, if so
+  List<Trouble> artifact(Artifact artifact) {
+    try (ReleaseSite site = site(artifact.site())) {
+      showing(watcher -> new ArtifactDirectory(folder).fetch(artifact, site, watcher));
+      return List.of();
+    } catch (TroubleException e) {
+      return List.of(e.trouble());
+    }
   }
 
   private static Got fetched(CompanionFetch fetch, CompanionFile file, Architecture machine) {

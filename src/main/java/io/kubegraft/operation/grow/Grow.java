@@ -16,11 +16,19 @@ import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Makes the cluster what the inventory says: adds hosts, and puts right what has fallen behind.
-public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
+///
+/// @param bundles empty if every new host must have a donor of its own architecture
+public record Grow(Scope scope, Optional<WorkerBundles> bundles)
+    implements ClusterOperation<GrowthFindings> {
+  public Grow(Scope scope) {
+    this(scope, Optional.empty());
+  }
+
   @Override
   public GrowthFindings survey(Session session) {
     GrowthFindings found =
@@ -38,7 +46,12 @@ public record Grow(Scope scope) implements ClusterOperation<GrowthFindings> {
             .collect(Collectors.toSet());
     return new GrowthFindings(
         found.state(),
-        found.models(),
+        found
+            .models()
+            .withBundles(
+                bundles
+                    .map(it -> it.collect(session.spec(), scope, found.state(), found.models()))
+                    .orElse(Map.of())),
         found.references(),
         CertificateProbe.survey(
             session.fleet(),

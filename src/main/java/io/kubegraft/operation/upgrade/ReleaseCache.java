@@ -1,6 +1,7 @@
 package io.kubegraft.operation.upgrade;
 
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.operation.fetch.ArtifactSource;
 import io.kubegraft.operation.fetch.AskedRelease;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.plan.step.CompanionAction;
@@ -11,7 +12,6 @@ import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
 import io.kubegraft.plan.upgrade.WantedVersion;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Problem;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.Trouble;
 import io.kubegraft.release.TroubleException;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The releases of an upgrade without `--artifacts`: what its way needs is downloaded, once.
@@ -118,14 +117,8 @@ public record ReleaseCache(Downloads downloads) {
   }
 
   private RefusedException refused(List<Trouble> troubles, Stream<Companion> missing) {
-    List<Problem> problems = downloads.troubles().problems(troubles);
-    return new RefusedException(
-        problems.getFirst().code(),
-        problems.stream().map(Problem::what).collect(Collectors.joining("\n")),
-        Next.all(problems.stream().map(Problem::next))
-            .then(Next.all(missing.distinct().map(CompanionAction::keep)))
-            .then(
-                Next.applyWith("--artifacts DIR")
-                    .as("downloads nothing; kubegraft fetch fills DIR on any machine")));
+    return downloads.refused(
+        troubles,
+        Next.all(missing.distinct().map(CompanionAction::keep)).then(ArtifactSource.OFFLINE));
   }
 }

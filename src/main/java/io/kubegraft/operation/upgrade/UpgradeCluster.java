@@ -5,13 +5,11 @@ import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.operation.fetch.Downloads;
-import io.kubegraft.operation.fetch.FetchTroubles;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.upgrade.Upgrade;
 import io.kubegraft.plan.upgrade.UpgradeFindings;
 import io.kubegraft.plan.upgrade.UpgradeRequest;
-import io.kubegraft.problem.Next;
-import io.kubegraft.release.Patience;
+import io.kubegraft.release.Mirrors;
 import io.kubegraft.release.Trials;
 import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
@@ -60,14 +58,10 @@ public final class UpgradeCluster implements ClusterOperation<UpgradeFindings> {
 
   private ReleaseCache cache(Session session, Inventory inventory) {
     return new ReleaseCache(
-        new Downloads(
-            new InventoryMirrors(inventory, session.cluster().coordinator().name()).sites(),
-            Path.of(wanted.folder()),
-            System.getenv(),
-            Patience.USUAL,
-            new FetchTroubles(Next.apply(), Optional.empty()),
-            Next.edit(
-                "the inventory", "fix dl_k8s_io_url, github_url, files_repo or kube_image_repo")));
+        Downloads.of(
+            new Mirrors(
+                variable -> inventory.string(session.cluster().coordinator().name(), variable)),
+            Path.of(wanted.folder())));
   }
 
   @Override

@@ -58,7 +58,8 @@ record RestoreAdmission(ClusterSpec spec, RestoreFindings found, RestoreRequest 
               Code.RESTORE,
               "no host of the inventory has "
                   + (found.planes().read().isEmpty() ? "a control plane" : "etcd set up"),
-              Next.words("see \"After a total loss\" in docs/guides/backups.md")));
+              Next.kubegraft("create --from-backup " + Shell.word(wanted.backup().file()))
+                  .as("rebuilds the cluster on blank hosts")));
     }
     List<String> expired =
         found.hosts().expired(use -> use.isVital() && use != CertificateUse.KUBELET_CLIENT);

@@ -17,16 +17,17 @@ import java.util.stream.Stream;
 /// Which running pods a backup does not have. They are replaced by the pods that it has.
 ///
 /// @param now empty if etcd does not serve: a pod is then known by its name alone
-record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostPods> running) {
+public record RestoredPods(
+    StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostPods> running) {
   /// `namespace/name` of the pods that are the same in the backup and now.
-  Set<String> unchanged() {
+  public Set<String> unchanged() {
     return then.of("pods").stream()
         .filter(key -> now.filter(it -> !it.created(key).equals(then.created(key))).isEmpty())
         .map(StoredKeys::name)
         .collect(Collectors.toSet());
   }
 
-  static List<String> uids(HostPods pods, Set<String> names) {
+  public static List<String> uids(HostPods pods, Set<String> names) {
     return pods.names().entrySet().stream()
         .filter(pod -> names.contains(pod.getValue()))
         .map(Map.Entry::getKey)
@@ -34,7 +35,7 @@ record RestoredPods(StoredKeys then, Optional<StoredKeys> now, HostAnswers<HostP
   }
 
   /// By workload. The pods of Jobs are left out: most have finished.
-  List<Impact> impacts() {
+  public List<Impact> impacts() {
     StoredKeys keys = now.orElse(then);
     Set<String> jobs = Set.copyOf(keys.names("jobs"));
     Set<String> workloads =

@@ -216,6 +216,14 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
 
     private Next next() {
       Next then = Next.kubegraft("status").as("check again afterwards");
+      if (standing.isEmpty()
+          && off.isEmpty()
+          && outage.hosts().containsValue(Outage.Seen.BLANK)
+          && outage.hosts().values().stream()
+              .allMatch(seen -> seen.api().isEmpty() || seen.equals(Outage.Seen.BLANK))) {
+        return Next.kubegraft("create --plan")
+            .as("for a new cluster; add --from-backup FILE to rebuild a lost one");
+      }
       if (outage.etcd().isFull() && !quorumLost()) {
         return SickMembers.DEFRAG;
       }

@@ -178,7 +178,10 @@ final class Admission {
     HostSpec donor =
         (controlPlane
                 ? Donors.ofControlPlane(host, facts, spec, state, scope)
-                : donorOfWorker(host))
+                : donorOfWorker(host)
+                    .filter(_ ->
+                        !Donors.needsOwnBinaries(facts, state)
+                            || models.bundleFor(facts).isPresent()))
             .orElseThrow(() -> out(noDonor(host, facts, controlPlane)));
     NodeModel model = models.as(donorModels.read(models.nodes(), host, donor), host.name());
     Optional<ControlPlaneModel> more =
@@ -309,6 +312,11 @@ final class Admission {
         node.map(as -> as.model().packages().keySet()).orElse(java.util.Set.of()),
         Optional.of(
             node.map(as -> steps(host, looked(host.name()), as).like(like))
+                .map(it ->
+                    models
+                        .bundleFor(looked(host.name()))
+                        .map(own -> it.on(own.architecture()))
+                        .orElse(it))
                 .orElse(like)
                 .bringing(member.map(this::programs).orElse(List.of()))
                 .keeping(member.map(Graft.AsMember::model))),

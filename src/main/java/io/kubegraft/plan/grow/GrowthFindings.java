@@ -5,7 +5,6 @@ import io.kubegraft.cluster.certificates.CertificateSurvey;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Models;
 import java.util.List;
-import java.util.TreeMap;
 
 /// What is known before hosts are added.
 ///
@@ -20,12 +19,7 @@ public record GrowthFindings(
     CertificateSurvey certificates,
     List<NodeDiagnosis> diagnoses) {
   public GrowthFindings(ClusterState state, Models models, HostReferences references) {
-    this(
-        state,
-        models,
-        references,
-        new CertificateSurvey(0, new TreeMap<>(), new TreeMap<>()),
-        List.of());
+    this(state, models, references, CertificateSurvey.none(), List.of());
   }
 
   public GrowthFindings(ClusterState state, Models models) {

@@ -15,6 +15,7 @@ import io.kubegraft.plan.etcd.EtcdCertificatePlan;
 import io.kubegraft.plan.etcd.EtcdLane;
 import io.kubegraft.plan.etcd.StackedLane;
 import io.kubegraft.plan.node.BalancerNames;
+import io.kubegraft.plan.node.Installation;
 import io.kubegraft.plan.node.NodeSteps;
 import io.kubegraft.plan.role.Graft;
 import io.kubegraft.plan.role.Models;
@@ -22,6 +23,7 @@ import io.kubegraft.plan.role.NetworkStore;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.NodeToBe;
 import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.step.Bundle;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.LeftOut;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,6 +70,7 @@ final class Order {
   private final ApiFronts fronts;
 
   private final StepList steps = new StepList();
+  private final Installation installation = new Installation(steps);
   private final Map<String, Step> prepared = new HashMap<>();
   private final Map<String, Step> files = new HashMap<>();
   private final Map<String, Step> runtimes = new HashMap<>();
@@ -172,6 +176,12 @@ final class Order {
         .node()
         .ifPresent(node -> {
           NodeSteps own = NodeSteps.of(graft, node, spec, state);
+          Optional<Bundle> bundle =
+              models.bundleFor(graft.facts()).filter(_ -> graft.becomesWorker());
+          if (bundle.isPresent()) {
+            install(graft, own, bundle.get(), prepare);
+            return;
+          }
           Map<String, String> more = graft.becomesControlPlane() ? fronts.packages() : Map.of();
           Step installed = own.packages(steps, more, prepare).orElse(prepare);
           Step copied = own.isPromoted() ? installed : own.files(steps, installed);
@@ -189,6 +199,17 @@ final class Order {
     new EtcdCertificatePlan(spec, state, models)
         .forGraft(graft, grafts)
         .ifPresent(action -> certificates.put(graft.name(), certificates(graft, action, prepare)));
+  }
+
+  /// For a worker whose donor has another architecture.
+  private void install(Graft graft, NodeSteps own, Bundle bundle, Step prepare) {
+    Set<Bundle.Use> uses = Set.of(Bundle.Use.RUNTIME, Bundle.Use.NODE);
+    Step copied =
+        own.configuration(
+            steps, installation.binaries(graft.host(), bundle, uses, List.of(prepare)));
+    files.put(graft.name(), copied);
+    images.put(
+        graft.name(), installation.images(graft.host(), bundle, uses, own.runtime(steps, copied)));
   }
 
   private Step certificates(Graft graft, EtcdAction.Certificates action, Step prepare) {

@@ -204,6 +204,31 @@ public record Expectations(
       return with(swapTaken, binDir, needs, programs, other);
     }
 
+    /// For a host that gets its own binaries, and only the donor's configuration.
+    public Donor on(String otherArchitecture) {
+      return new Donor(
+          name,
+          otherArchitecture,
+          osLike,
+          osName,
+          kernel,
+          selinux,
+          cgroupVersion,
+          sysctls,
+          modules,
+          listening,
+          firewalls,
+          boot,
+          swapMasked,
+          swapTaken,
+          binDir,
+          needs,
+          libc,
+          List.of(),
+          storage,
+          size);
+    }
+
     /// With other ports that it listens on.
     public Donor listening(Set<Integer> ports) {
       return new Donor(
@@ -343,6 +368,11 @@ public record Expectations(
     public Cluster {
       kernels = Set.copyOf(kernels);
       nodes = List.copyOf(nodes);
+    }
+
+    /// False for a cluster that is about to be created, which has no CA or endpoint yet.
+    public boolean exists() {
+      return !endpoint.isEmpty();
     }
   }
 

@@ -53,6 +53,7 @@ public final class Fitness {
           .ifPresent(donor -> rows.addAll(ClusterFitness.needs(facts, donor, expectations.host())));
       expectations
           .cluster()
+          .filter(Expectations.Cluster::exists)
           .ifPresent(
               cluster -> rows.add(ClusterFitness.endpoint(facts, cluster, expectations.host())));
     }

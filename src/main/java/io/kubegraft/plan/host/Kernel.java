@@ -95,6 +95,7 @@ public final class Kernel {
         "newer than 4.20"
             + expectations
                 .donor()
+                .filter(donor -> !donor.kernel().isEmpty())
                 .map(donor ->
                     ", or the same as a Ready node's (%s: %s)"
                         .formatted(donor.name(), donor.kernel()))

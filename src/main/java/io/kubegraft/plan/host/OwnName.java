@@ -16,14 +16,20 @@ public final class OwnName {
   ///
   /// @param state in which the host was looked at
   public static Optional<String> wanted(HostSpec host, HostSpec donor, ClusterState state) {
-    HostFacts facts = state.facts(host.name()).orElseThrow();
+    return wanted(
+            host,
+            state.facts(host.name()).orElseThrow(),
+            state.facts(donor.name()).filter(it -> isCalled(it.hostname(), donor)).isPresent())
+        .filter(_ -> state.node(host.nodeName()).isEmpty());
+  }
+
+  /// @param usual whether the cluster's hosts have their inventory names
+  public static Optional<String> wanted(HostSpec host, HostFacts facts, boolean usual) {
     String own = facts.hostname();
     boolean ofCloud = facts.addresses().stream().anyMatch(ip -> own.contains(ip.replace('.', '-')));
-    boolean usual =
-        state.facts(donor.name()).filter(it -> isCalled(it.hostname(), donor)).isPresent();
     return Optional.of(host.name())
         .filter(OwnName::isHostname)
-        .filter(_ -> host.setup().setsHostname() && state.node(host.nodeName()).isEmpty())
+        .filter(_ -> host.setup().setsHostname())
         .filter(_ -> isNone(own) || (usual && !ofCloud && !isCalled(own, host)));
   }
 

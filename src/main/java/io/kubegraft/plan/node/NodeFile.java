@@ -46,6 +46,11 @@ public final class NodeFile {
                 .anyMatch(name -> file.path().equals(model.binDir() + "/" + name)));
   }
 
+  static boolean isBinary(ModelFile file, NodeModel model) {
+    return file.kind() == ModelFile.Kind.FILE
+        && (isUnder(model.binDir(), file) || isUnder("/opt/cni/bin", file));
+  }
+
   /// Files and links; folders come with them.
   static List<PlannedFile> planned(NodeModel model) {
     return model.files().stream()

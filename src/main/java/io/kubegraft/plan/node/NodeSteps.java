@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,6 +118,18 @@ public final class NodeSteps {
   }
 
   public Step files(StepList steps, Step before) {
+    return files(
+        steps, before, file -> NodeFile.comesLater(file, model), " with the same architecture");
+  }
+
+  /// The same without any binary.
+  public Step configuration(StepList steps, Step before) {
+    return files(
+        steps, before, file -> NodeFile.isBinary(file, model), " with the same configuration");
+  }
+
+  private Step files(
+      StepList steps, Step before, Predicate<NodeModel.ModelFile> skipped, String likeness) {
     return steps
         .in(Phase.PREPARE)
         .add(
@@ -128,7 +141,7 @@ public final class NodeSteps {
                 node.labels(),
                 node.taints(),
                 Stream.concat(
-                        planned(false),
+                        planned(skipped.negate()),
                         made().stream()
                             .filter(file -> file.file().kind() != NodeModel.ModelFile.Kind.FOLDER)
                             .map(MadeFile::planned))
@@ -138,32 +151,27 @@ public final class NodeSteps {
                 made(),
                 Stream.concat(
                         installed().flatMap(it -> it.files().stream()),
-                        planned(true).map(PlannedFile::path))
+                        planned(skipped).map(PlannedFile::path))
                     .toList(),
                 host.setup().files()),
             (first.isPresent() ? "there is no Ready worker; " : "")
                 + donor.name()
                 + " is a Ready "
                 + (node.controlPlane() || first.isPresent() ? "control plane" : "worker")
-                + " with the same architecture"
+                + likeness
                 + OtherRelease.why(facts, state.facts(donor.name()).orElseThrow()),
             List.of(before));
   }
 
-  private Stream<PlannedFile> planned(boolean later) {
-    return NodeFile.planned(
-        model.with(
-            model.files().stream()
-                .filter(file -> NodeFile.comesLater(file, model) == later)
-                .toList()))
-        .stream();
+  private Stream<PlannedFile> planned(Predicate<NodeModel.ModelFile> which) {
+    return NodeFile.planned(model.with(model.files().stream().filter(which).toList())).stream();
   }
 
   /// @param more paths of a control plane's programs
   public Optional<Step> programs(StepList steps, List<String> more, Step runtime) {
     List<PlannedFile> files =
         Stream.concat(
-                planned(true).filter(_ -> !isPromoted()),
+                planned(file -> NodeFile.comesLater(file, model)).filter(_ -> !isPromoted()),
                 more.stream().map(path -> new PlannedFile(path, donor.name(), "", 0)))
             .toList();
     return files.isEmpty()

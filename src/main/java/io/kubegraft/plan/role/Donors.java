@@ -9,6 +9,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.host.OsFamily;
 import io.kubegraft.plan.host.OsRelease;
+import io.kubegraft.release.Architecture;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -136,6 +137,7 @@ public final class Donors {
       ClusterState state,
       Predicate<HostSpec> wished,
       Predicate<Node> kind) {
+    boolean anyArchitecture = !newcomer.is(Role.CONTROL_PLANE) && needsOwnBinaries(facts, state);
     List<HostSpec> candidates =
         spec.hosts().stream()
             .filter(wished)
@@ -143,7 +145,10 @@ public final class Donors {
                 state
                     .node(host.nodeName())
                     .filter(kind)
-                    .filter(node -> fits(node, facts))
+                    .filter(node ->
+                        canLend(node)
+                            && (anyArchitecture
+                                || node.architecture().equals(facts.architecture())))
                     .isPresent())
             .sorted(Comparator.comparing(HostSpec::name))
             .toList();
@@ -178,12 +183,24 @@ public final class Donors {
         .orElse(List.of());
   }
 
-  private static boolean fits(Node node, HostFacts newcomer) {
+  /// Whether no node that could be a worker's donor has its architecture. It then gets only the
+  /// configuration from a donor.
+  public static boolean needsOwnBinaries(HostFacts worker, ClusterState state) {
+    boolean hasWorkers =
+        state.nodes().stream().anyMatch(node -> !node.controlPlane() && canLend(node));
+    return Architecture.parse(worker.architecture()).isPresent()
+        && state.nodes().stream()
+            .noneMatch(node ->
+                !(hasWorkers && node.controlPlane())
+                    && node.architecture().equals(worker.architecture())
+                    && canLend(node));
+  }
+
+  private static boolean canLend(Node node) {
     return node.ready().isHealthy()
         && node.containerRuntime().startsWith("containerd://")
         && !Grafting.isUnfinished(node)
-        && !RoleChange.isUnfinished(node)
-        && node.architecture().equals(newcomer.architecture());
+        && !RoleChange.isUnfinished(node);
   }
 
   private static String osImage(HostSpec host, ClusterState state) {

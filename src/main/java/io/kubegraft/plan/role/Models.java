@@ -4,10 +4,13 @@ import io.kubegraft.cluster.Prerequisites;
 import io.kubegraft.cluster.controlplane.ControlPlaneModel;
 import io.kubegraft.cluster.etcd.EtcdModel;
 import io.kubegraft.cluster.host.Comparison;
+import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.cluster.host.OwnedPackage;
 import io.kubegraft.cluster.node.NodeModel;
+import io.kubegraft.plan.step.Bundle;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// What newcomers are modelled on, by inventory name of the host that it was read from.
@@ -16,6 +19,7 @@ import java.util.Set;
 /// @param comparisons of newcomers with their siblings, by inventory name
 /// @param prerequisites what decides whether the cluster can take them
 /// @param troubles why a host could not be read, by inventory name
+/// @param bundles for workers whose architecture no node has, by architecture
 public record Models(
     Map<String, NodeModel> nodes,
     Map<String, ControlPlaneModel> controlPlanes,
@@ -23,14 +27,15 @@ public record Models(
     Map<String, Set<String>> available,
     Map<String, Comparison> comparisons,
     Map<String, String> troubles,
-    Prerequisites prerequisites) {
+    Prerequisites prerequisites,
+    Map<String, Bundle> bundles) {
   /// Where nobody was asked for packages.
   public Models(
       Map<String, NodeModel> nodes,
       Map<String, ControlPlaneModel> controlPlanes,
       Map<String, EtcdModel> etcd,
       Map<String, String> troubles) {
-    this(nodes, controlPlanes, etcd, Map.of(), Map.of(), troubles, Prerequisites.NONE);
+    this(nodes, controlPlanes, etcd, Map.of(), Map.of(), troubles, Prerequisites.NONE, Map.of());
   }
 
   public Models {
@@ -48,16 +53,28 @@ public record Models(
 
   /// The same, with what newcomers can get.
   public Models having(Map<String, Set<String>> packages) {
-    return new Models(nodes, controlPlanes, etcd, packages, comparisons, troubles, prerequisites);
+    return new Models(
+        nodes, controlPlanes, etcd, packages, comparisons, troubles, prerequisites, bundles);
   }
 
   /// The same, with what newcomers lack.
   public Models compared(Map<String, Comparison> found) {
-    return new Models(nodes, controlPlanes, etcd, available, found, troubles, prerequisites);
+    return new Models(
+        nodes, controlPlanes, etcd, available, found, troubles, prerequisites, bundles);
   }
 
   public Models with(Prerequisites found) {
-    return new Models(nodes, controlPlanes, etcd, available, comparisons, troubles, found);
+    return new Models(nodes, controlPlanes, etcd, available, comparisons, troubles, found, bundles);
+  }
+
+  public Models withBundles(Map<String, Bundle> found) {
+    return new Models(
+        nodes, controlPlanes, etcd, available, comparisons, troubles, prerequisites, found);
+  }
+
+  /// Empty for a host that copies its donor's binaries and images.
+  public Optional<Bundle> bundleFor(HostFacts host) {
+    return Optional.ofNullable(bundles.get(host.architecture()));
   }
 
   /// A donor as a newcomer is modelled on it: its programs are installed where the newcomer can get

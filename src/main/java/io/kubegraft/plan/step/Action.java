@@ -43,6 +43,7 @@ public sealed interface Action
         StageAction,
         CertificateAction,
         ControlPlaneAction,
+        CreateAction,
         EtcdAction,
         RecoveryAction,
         RemovalAction,

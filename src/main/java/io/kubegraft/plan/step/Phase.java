@@ -13,6 +13,7 @@ public enum Phase {
   PREPARE("Prepare", true),
   ETCD("etcd", false),
   CONTROL_PLANES("Control planes", false),
+  ADDONS("Pod network and add-ons", false),
   WORKERS("Workers", true),
   SERVICES("Services", true),
   PROXIES("Local proxies", true),

@@ -7,11 +7,13 @@ import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.Companions;
+import io.kubegraft.release.Release;
 import io.kubegraft.release.ReleaseFile;
 import io.kubegraft.release.Sha256;
 import io.kubegraft.release.StoredCompanion;
 import io.kubegraft.release.Version;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,20 +21,48 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What Kubespray must be told to go on with an upgraded cluster. It looks each version up in
+/// What Kubespray must be told to take over a new or upgraded cluster. It looks each version up in
 /// tables of checksums that end with the day of its release.
 ///
-/// @param companions their versions after the upgrade
-record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Version> companions) {
+/// @param companions their versions after the run
+/// @param machines the architectures of the cluster's hosts
+/// @param staticContainerd whether a node's glibc is too old for the usual build
+public record KubesprayLines(
+    Version target,
+    Map<Companion, Version> companions,
+    List<Release> releases,
+    List<StoredCompanion> files,
+    Collection<String> machines,
+    boolean staticContainerd) {
+  KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Version> companions) {
+    this(
+        target,
+        companions,
+        found.releases(),
+        found.companions(),
+        Stream.concat(
+                found.state().nodes().stream().map(Node::architecture),
+                found.members().values().stream().map(MemberSetup::architecture))
+            .toList(),
+        Optional.ofNullable(companions.get(Companion.CONTAINERD))
+            .filter(it -> hasOldGlibc(found, CompanionFile.programs(Companion.CONTAINERD, it)))
+            .isPresent());
+  }
+
   List<Note> notes() {
+    return notes("before Kubespray runs again", List.of());
+  }
+
+  /// @param more lines that follow the versions
+  public List<Note> notes(String when, List<String> more) {
     return List.of(
         new Note(
-            ("before Kubespray runs again, use a release of it that supports Kubernetes %s (v2.28"
+            ("%s, use a release of it that supports Kubernetes %s (v2.28"
                     + " or newer), and set this in the inventory for the group all, and nowhere else;"
                     + " otherwise it installs its own versions, even older ones. When you change a version"
                     + " later, remove its checksum:")
-                .formatted(target.minor()),
-            lines()),
+                .formatted(when, target.minor()),
+            Stream.concat(lines().stream(), more.stream()).toList()),
         new Note(
             ("if Kubespray says that Kubernetes %s is not supported, its own tables lack that"
                     + " patch release, and no inventory can change them. In that case, pass this to"
@@ -48,7 +78,7 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
     for (ReleaseFile file :
         List.of(ReleaseFile.KUBELET, ReleaseFile.KUBEADM, ReleaseFile.KUBECTL)) {
       Map<Architecture, Sha256> sums = new TreeMap<>();
-      found.releases().stream()
+      releases.stream()
           .filter(release -> release.version().equals(target))
           .forEach(release -> sums.put(release.architecture(), release.file(file).sha256()));
       value(sums).ifPresent(sum -> lines.add(file.fileName() + "_binary_checksum: " + sum));
@@ -73,7 +103,7 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
                 CompanionFile.staticContainerd(file.version()),
                 "containerd_static_archive",
                 published));
-        if (hasOldGlibc(file)) {
+        if (staticContainerd) {
           lines.add("containerd_static_binary: true");
         }
         yield lines;
@@ -82,8 +112,9 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
     };
   }
 
-  private boolean hasOldGlibc(CompanionFile file) {
-    return stored(file).stream()
+  private static boolean hasOldGlibc(UpgradeFindings found, CompanionFile file) {
+    return found.companions().stream()
+        .filter(it -> it.file().equals(file))
         .anyMatch(stored ->
             found.kubelets().values().stream()
                 .anyMatch(
@@ -91,7 +122,7 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
   }
 
   private List<StoredCompanion> stored(CompanionFile file) {
-    return found.companions().stream().filter(it -> it.file().equals(file)).toList();
+    return files.stream().filter(it -> it.file().equals(file)).toList();
   }
 
   /// None for a version that is not from kubegraft: Kubespray has installed that one.
@@ -114,11 +145,7 @@ record KubesprayLines(UpgradeFindings found, Version target, Map<Companion, Vers
 
   /// In YAML; with several kinds of machines each host picks its own.
   private Optional<String> value(Map<Architecture, Sha256> sums) {
-    List<String> machines =
-        Stream.concat(
-                found.state().nodes().stream().map(Node::architecture),
-                found.members().values().stream().map(MemberSetup::architecture))
-            .toList();
+
     List<Architecture> used =
         sums.keySet().stream().filter(it -> machines.contains(it.toString())).toList();
     if (used.size() <= 1) {

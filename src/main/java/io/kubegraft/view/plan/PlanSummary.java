@@ -4,6 +4,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RebootAction;
@@ -52,7 +53,8 @@ public record PlanSummary(
         plan.steps().stream()
             .flatMap(step ->
                 switch (step.action()) {
-                  case UpgradeAction upgrade -> Stream.of(upgrade.version());
+                  case UpgradeAction upgrade when step.part().phase() != Phase.PREPARE ->
+                      Stream.of(upgrade.version());
                   case TurnAction turn when step.part().phase() != Phase.REBOOT ->
                       Stream.of(turn.version());
                   default -> Stream.<String>empty();
@@ -74,6 +76,7 @@ public record PlanSummary(
                           + Names.count(plan.changed().size(), "host")
                           + " for "
                           + end.version());
+              case CreateAction.HandOver last -> Stream.of(last.summary());
               case BackupAction.Take _ -> Stream.of("back up the cluster");
               case BackupAction.End _ -> Stream.of("restore the whole cluster from a backup");
               case StoreAction.Compact _ -> Stream.of("defragment etcd");

@@ -3,6 +3,7 @@ package io.kubegraft.operation.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryReader;
 import io.kubegraft.operation.fetch.Downloads;
 import io.kubegraft.operation.fetch.FetchTroubles;
@@ -19,6 +20,7 @@ import io.kubegraft.release.Architecture;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.CompanionFile;
 import io.kubegraft.release.CompanionFolder;
+import io.kubegraft.release.Mirrors;
 import io.kubegraft.release.Patience;
 import io.kubegraft.release.ReleaseServer;
 import io.kubegraft.release.Sites;
@@ -146,7 +148,8 @@ class ReleaseCacheTest {
   private Sites sites(String variables) throws IOException {
     Path file = folder.resolve("inventory.ini");
     Files.writeString(file, "[kube_control_plane]\ncp\n[all:vars]\n" + variables);
-    return new InventoryMirrors(InventoryReader.read(List.of(file), List.of()), "cp").sites();
+    Inventory read = InventoryReader.read(List.of(file), List.of());
+    return new Mirrors(variable -> read.string("cp", variable)).sites();
   }
 
   @Test
