@@ -88,11 +88,16 @@ class Run:
 
     def chain(self):
         """(name, begin, end), from the last step back to the first: each time the step that was waited for longest."""
-        began = {e["step"]: moment(e) for e in self.events if e["event"] == "step-started"}
-        ended = {e["step"]: moment(e) for e in self.events if e["event"] == "step-done"}
+        began, ended, after, number = {}, {}, {}, ""
+        for e in self.events:
+            if "plan" in e:
+                # The second run of `create` waits for all of the first, and may reuse its step IDs.
+                number = "2: " if after else ""
+                after |= {number + step["id"]: [number + it for it in step["after"]] or list(ended) for step in e["plan"]["steps"]}
+            elif e["event"] in ("step-started", "step-done"):
+                (began if e["event"] == "step-started" else ended)[number + e["step"]] = moment(e)
         if not ended:
             return []
-        after = {step["id"]: step["after"] for step in self.events[0]["plan"]["steps"]}
         step = max(ended, key=ended.get)
         links = [("the proof", ended[step], self.end)]
         while step:
@@ -158,7 +163,7 @@ def measure(*command, state=None):
         if process.returncode:
             kept = shutil.copytree(empty, ROOT / "target/figures/failed", dirs_exist_ok=True)
             sys.exit(f"{output}\nexit code {process.returncode}: {' '.join(map(str, command))}\nits run folder is in {kept}")
-        journals = Path(empty).glob("kubegraft/runs/*/events.jsonl")
+        journals = sorted(Path(empty).glob("kubegraft/runs/*/events.jsonl"))
         events = [json.loads(line) for journal in journals for line in journal.read_text().splitlines()]
         proofs = [json.loads(proof.read_text()) for proof in Path(empty).glob("kubegraft/runs/*/proof.json")]
         clients = [client for proof in proofs for client in proof.get("felt", {}).get("clients", [])]
