@@ -138,7 +138,7 @@ record Bootstrap(
     return input.blueprint().hosts().stream()
         .filter(host -> host.is(Role.CONTROL_PLANE) || host.is(Role.ETCD))
         .map(HostSpec::name)
-        .filter(found.hosts().hosts().read()::containsKey)
+        .filter(host -> found.hosts().hosts().on(host).isPresent())
         .toList();
   }
 
