@@ -137,7 +137,7 @@ class CreatedChainIT {
 
     NextMinor upgrade = new NextMinor(lab, kubegraft(lab), "1.36", state.resolve("1.36"), grown);
     kubegraft(lab)
-        .start(upgrade.command("--timeout-factor=3"))
+        .start(upgrade.command("--timeout-factor=3", "--delete-emptydir-data"))
         .await(Duration.ofMinutes(30))
         .mustBeOk();
     upgrade.assertUpgraded("k8s-node2", "1.35");
