@@ -154,6 +154,10 @@ public final class OfflineWorkFactory {
       case CreateAction.Manifest manifest -> Work.of(_ -> addons.manifest(manifest));
       case CreateAction.Chart chart -> Work.of(_ -> addons.chart(chart));
       case CreateAction.Adopt adopt -> Work.of(_ -> plane.adopt(adopt));
+      case CreateAction.RestartNetwork restart ->
+          Work.of(progress ->
+              new ControlPlaneWork(fleet.host(restart.through()))
+                  .restartNetwork(host, restart.nodeName(), progress));
       case CreateAction.AwaitNode node -> Work.waiting(progress -> plane.awaitNode(node, progress));
       case CreateAction.Deployment deployment ->
           Work.waiting(progress -> plane.deployment(deployment, progress));

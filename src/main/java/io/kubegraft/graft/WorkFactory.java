@@ -167,7 +167,8 @@ public final class WorkFactory {
     return switch (step.action()) {
       case Action.Recheck _ -> rolling.recheck(host);
       case CreateAction.SmokeTest test ->
-          Work.waiting(progress -> new ControlPlaneWork(host).smokeTest(test, probes, progress));
+          Work.waiting(
+              progress -> new ControlPlaneWork(host).smokeTest(test, probes, fleet, progress));
       case Action.InstallPackages packages ->
           new PackageInstall(host, packages, proxies.apply(host.name()));
       case Action.CopyNodeFiles files ->

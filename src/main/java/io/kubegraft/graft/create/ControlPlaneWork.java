@@ -1,5 +1,6 @@
 package io.kubegraft.graft.create;
 
+import io.kubegraft.cluster.node.DaemonSet;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.node.OwnNames;
@@ -13,22 +14,27 @@ import io.kubegraft.layout.LayoutFile;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
+import io.kubegraft.observe.api.Pods;
 import io.kubegraft.observe.call.Kubeconfig;
 import io.kubegraft.plan.host.Addresses;
 import io.kubegraft.plan.node.LocalProxy;
 import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.trial.Attempt;
 import io.kubegraft.plan.trial.Verdict;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
+import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Starts the first control plane, and verifies the cluster through its API server.
@@ -138,9 +144,7 @@ public record ControlPlaneWork(Host host) {
   private static Optional<String> unready(KubeApi api, Node node) {
     NodePods pods = api.daemonPodsOn(node.name());
     return api.daemonSets().stream()
-        .filter(set ->
-            set.fullName().equals("kube-system/kube-proxy")
-                || set.hostPaths().contains("/etc/cni/net.d"))
+        .filter(set -> set.fullName().equals("kube-system/kube-proxy") || isPodNetwork(set))
         .filter(set ->
             set.wants(node.labels(), node.taints()) && !pods.ready().contains(set.fullName()))
         .findFirst()
@@ -148,6 +152,48 @@ public record ControlPlaneWork(Host host) {
         .or(() ->
             Optional.of(node.name() + " is " + node.readiness())
                 .filter(_ -> !node.ready().isHealthy()));
+  }
+
+  private static boolean isPodNetwork(DaemonSet set) {
+    return set.hostPaths().contains("/etc/cni/net.d");
+  }
+
+  public String restartNetwork(Host worker, String node, Progress progress) {
+    try (LiveCluster cluster = LiveCluster.on(host)) {
+      KubeApi api = cluster.api();
+      List<String> networks =
+          api.daemonSets().stream()
+              .filter(ControlPlaneWork::isPodNetwork)
+              .map(DaemonSet::fullName)
+              .toList();
+      Supplier<Stream<Pods.Daemon>> agents =
+          () ->
+              api.pods().daemonsOn(node).stream()
+                  .filter(it -> networks.contains(it.pod().workload()));
+      List<String> pods = agents.get().map(it -> it.pod().id()).toList();
+      Script stop =
+          Script.of("stop the pod network's containers")
+              .arguments(pods)
+              .then(
+                  """
+                  set -e
+                  date +%s
+                  for uid; do crictl ps --quiet --label "io.kubernetes.pod.uid=$uid" | xargs -r crictl stop --timeout 2 >/dev/null; done
+                  """);
+      Instant since = Instant.ofEpochSecond(Long.parseLong(worker.must(stop, LIMIT).strip()));
+      new Waiting(LIMIT, PAUSE, progress)
+          .until(
+              () ->
+                  agents
+                      .get()
+                      .filter(it -> !it.isReadySince(since))
+                      .findFirst()
+                      .map(it -> it.pod().workload() + " is not ready again on " + node),
+              Code.NODE_NOT_READY,
+              Next.kubectl("get pods -A -o wide --field-selector spec.nodeName=" + node)
+                  .thenApply());
+      return pods.isEmpty() ? "no DaemonSet sets up its pod network" : "restarted";
+    }
   }
 
   public String deployment(CreateAction.Deployment action, Progress progress) {
@@ -172,7 +218,8 @@ public record ControlPlaneWork(Host host) {
   }
 
   /// Cluster DNS may still be starting, so the test is repeated.
-  public String smokeTest(CreateAction.SmokeTest action, Probes probes, Progress progress) {
+  public String smokeTest(
+      CreateAction.SmokeTest action, Probes probes, Fleet fleet, Progress progress) {
     new Waiting(LIMIT, PAUSE, progress)
         .until(
             () -> {
@@ -180,10 +227,15 @@ public record ControlPlaneWork(Host host) {
                   Trial.of(
                       probes,
                       List.of(Probes.Party.of(action.nodeName(), host)),
-                      Optional.empty(),
+                      action
+                          .peer()
+                          .map(it -> Probes.Party.of(it.nodeName(), fleet.host(it.host()))),
                       Duration.ZERO,
                       progress);
-              return Stream.concat(verdict.faults().stream(), verdict.notes().stream())
+              return Stream.concat(
+                      verdict.faults().stream(),
+                      verdict.notes().stream()
+                          .filter(it -> it.first().kind() != Attempt.Kind.SERVING))
                   .findFirst()
                   .map(it -> it.inWords());
             },

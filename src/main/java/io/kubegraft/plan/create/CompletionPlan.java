@@ -5,8 +5,10 @@ import io.kubegraft.cluster.host.CreationState;
 import io.kubegraft.inventory.Setting;
 import io.kubegraft.layout.Blueprint;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.CreateAction;
+import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
@@ -15,6 +17,7 @@ import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
@@ -57,9 +60,20 @@ public record CompletionPlan(
     if (smokeTest) {
       section.add(
           blueprint.first(),
-          new CreateAction.SmokeTest(node),
+          new CreateAction.SmokeTest(node, Optional.empty()),
           "the other nodes are only compared with this one",
           dns);
+      if (blueprint.backup().isPresent()) {
+        Newcomers.liveWorkers(blueprint.spec(), state)
+            .forEach(worker ->
+                section.add(
+                    worker.name(),
+                    new CreateAction.SmokeTest(
+                        worker.nodeName(),
+                        Optional.of(new NodeTrial.Sibling(blueprint.first(), node))),
+                    "its pods must reach the new nodes",
+                    List.of()));
+      }
     }
     if (growth.leftOut().isEmpty()) {
       section.add(
@@ -71,6 +85,7 @@ public record CompletionPlan(
     SortedSet<String> opens =
         blueprint.spec().withJumps(List.of(blueprint.first(), state.api().coordinator()));
     opens.addAll(growth.opens());
+    opens.addAll(blueprint.spec().withJumps(steps.hosts()));
     return new Plan(
         Stream.concat(growth.steps().stream(), steps.all().stream()).toList(),
         List.of(),

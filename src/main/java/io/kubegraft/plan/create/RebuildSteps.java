@@ -149,12 +149,22 @@ record RebuildSteps(CreateFindings found, BackedUpCluster backup, StepList steps
               "it names a lost control plane",
               List.of(last));
     }
-    return section.add(
-        worker.name(),
-        new BackupAction.RestartNode(worker.nodeName(), blueprint.first(), true),
-        new Disruption.Restarts(List.of(Disruption.Restarts.KUBELET, "kube-proxy"), worker.name()),
-        "otherwise pods and rules remain that the API no longer has",
-        List.of(last));
+    last =
+        section.add(
+            worker.name(),
+            new BackupAction.RestartNode(worker.nodeName(), blueprint.first(), true),
+            new Disruption.Restarts(
+                List.of(Disruption.Restarts.KUBELET, "kube-proxy"), worker.name()),
+            "otherwise pods and rules remain that the API no longer has",
+            List.of(last));
+    return found.on(worker).pods().filter(HostPods::hasCrictl).isEmpty()
+        ? last
+        : section.add(
+            worker.name(),
+            new CreateAction.RestartNetwork(worker.nodeName(), blueprint.first()),
+            new Disruption.Restarts("the pod network's agent", worker.name()),
+            "after an outage it can take minutes to notice new nodes",
+            List.of(last));
   }
 
   /// Before the API is back, because a worker reconnects by itself if its address is the same. An

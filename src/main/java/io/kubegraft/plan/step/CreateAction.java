@@ -258,6 +258,21 @@ public sealed interface CreateAction extends Action {
     }
   }
 
+  /// Its pod stays: a webhook behind the pod network could not admit another.
+  ///
+  /// @param through the control plane that is asked
+  record RestartNetwork(String nodeName, String through) implements CreateAction {
+    @Override
+    public Handling handling() {
+      return open("network-restart");
+    }
+
+    @Override
+    public String inWords() {
+      return "restart the containers of the pod network's agent";
+    }
+  }
+
   record AwaitNode(String nodeName) implements CreateAction {
     @Override
     public Handling handling() {
@@ -284,7 +299,9 @@ public sealed interface CreateAction extends Action {
   }
 
   /// No fault is excused as the cluster's own, as it is for a node that joins.
-  record SmokeTest(String nodeName) implements CreateAction {
+  ///
+  /// @param peer a node whose pod it must reach, too
+  record SmokeTest(String nodeName, Optional<NodeTrial.Sibling> peer) implements CreateAction {
     @Override
     public Handling handling() {
       return open("smoke-test");
@@ -292,7 +309,8 @@ public sealed interface CreateAction extends Action {
 
     @Override
     public String inWords() {
-      return "smoke-test cluster DNS, Services and the API with a pod";
+      return "smoke-test cluster DNS, Services and the API with a pod"
+          + peer.map(it -> ", and one on " + it.host()).orElse("");
     }
   }
 

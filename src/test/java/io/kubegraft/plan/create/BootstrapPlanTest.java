@@ -306,7 +306,7 @@ class BootstrapPlanTest {
     assertThat(plan.steps())
         .filteredOn(step -> step.host().equals("h4"))
         .extracting(Step::id)
-        .containsExactly("stop-pods/h4", "kubeconfigs/h4", "node-restart/h4");
+        .containsExactly("stop-pods/h4", "kubeconfigs/h4", "node-restart/h4", "network-restart/h4");
     assertThat(Plans.action(plan, "stop-pods/h4"))
         .isEqualTo(new BackupAction.StopPods(List.of("1")));
     assertThat(Plans.action(plan, "adopt/h1"))
