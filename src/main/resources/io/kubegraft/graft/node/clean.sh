@@ -47,6 +47,8 @@ for link in cni0 flannel.1 flannel-v6.1 vxlan.calico vxlan-v6.calico kube-ipvs0 
   cilium_host cilium_net cilium_vxlan kube-bridge kube-dummy-if; do
   ip link delete "$link" 2>/dev/null
 done
+# Flannel's plugin would give pods addresses from this old range when the host joins again.
+rm -f /run/flannel/subnet.env
 . ./pod-routes.sh
 # That folder may hold other things, too.
 if [ "$root" != "$kubelet" ]; then

@@ -392,4 +392,13 @@ class HostCleaningTest {
 
     assertThat(work().act((_, _, _) -> {})).contains("IPVS services of the cluster stay");
   }
+
+  @Test
+  void flannelsOldSubnetIsForgotten() {
+    host.file("/run/flannel/subnet.env", "FLANNEL_SUBNET=10.233.68.1/24\n");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(host.has("/run/flannel/subnet.env")).isFalse();
+  }
 }
