@@ -97,8 +97,9 @@ public record CompletionPlan(
 
   /// @return the steps after which cluster DNS responds
   private List<Step> addons(StepList.Section section, Plan growth) {
+    // Control planes are verified last, and no failed worker holds them up.
     List<Step> secondNode =
-        growth.steps().stream()
+        growth.steps().reversed().stream()
             .filter(step -> step.action() instanceof Action.VerifyNode)
             .limit(1)
             .toList();
