@@ -131,7 +131,7 @@ final class CreateCommand implements Callable<Integer>, PlanningCommand {
   public Integer call() {
     if (spec.commandLine().getParseResult().hasMatchedOption("--out")) {
       throw new InputException(
-          "the plan of a new cluster can't be saved, because apply never creates a cluster",
+          "the plan can't be saved, because apply never creates a cluster",
           Next.applyWith("--plan -o json").as("prints it for a review"));
     }
     return doing.carryOut(output, run, this, spec);

@@ -24,6 +24,7 @@ class CommonOptionsTest {
   private static final List<String> COMMANDS =
       List.of(
           "apply",
+          "create",
           "remove cp",
           "replace cp cp",
           "endpoint api.example.org",
