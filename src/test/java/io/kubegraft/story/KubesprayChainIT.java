@@ -384,15 +384,17 @@ class KubesprayChainIT {
   /// [CreatedChainIT] has the faults, and the rest of such a cluster's life.
   @Test
   @Order(13)
-  void aNewClusterIsCreatedOnTheSameHosts(Lab lab, @TempDir Path releases) {
+  void aNewClusterIsCreatedOnOneOfItsHosts(Lab lab, @TempDir Path releases) {
+    List<String> one = List.of("k8s-node2");
+    Path inventory = releases.resolve("inventory.ini");
+    LocalProgram.write(inventory, LabInventories.grown(one, one, one));
     Kubegraft kubegraft = new Kubegraft(lab, state);
     String[] create =
         Kubegraft.words(
-            List.of("create", "--yes", "-i", inventory(List.of("k8s-node2"))),
+            List.of("create", "--yes", "-i", inventory.toString()),
             lab.artifacts("1.35", releases).toArray(String[]::new));
 
-    assertThat(kubegraft.run(create).mustBeOk())
-        .contains("smoke test passed", "In service: k8s-node4");
+    assertThat(kubegraft.run(create).mustBeOk()).contains("smoke test passed");
 
     assertThat(lab.must("k8s-node2", "kubectl get configmaps"))
         .contains("kube-root-ca.crt")
