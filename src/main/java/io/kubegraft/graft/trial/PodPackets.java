@@ -3,6 +3,7 @@ package io.kubegraft.graft.trial;
 import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
+import io.kubegraft.time.TimeLimits;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,7 +34,10 @@ record PodPackets(Host host, String uid) {
   /// @return what came of them, by key
   Map<String, String> run(List<List<String>> calls) {
     StringBuilder script =
-        new StringBuilder(Script.of("send packets", "graft/trial/packets.sh").text());
+        new StringBuilder(
+            Script.of("send packets", "graft/trial/packets.sh")
+                .with("factor", TimeLimits.factor())
+                .text());
     calls.forEach(call -> script.append(Shell.words(call)).append(" &\n"));
     script.append("wait\n");
     Map<String, String> said = new HashMap<>();

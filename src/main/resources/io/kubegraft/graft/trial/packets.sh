@@ -4,6 +4,8 @@
 # Nothing listens in the other pod: its kernel answers TCP with a reset and UDP with "port unreachable". That is a round trip.
 resolver=$1
 closed_port=9
+# --timeout-factor
+: "${factor:=1}"
 # Else the kernel answers six packets of one sender, and then one a second.
 for limit in /proc/sys/net/ipv4/icmp_ratelimit /proc/sys/net/ipv6/icmp/ratelimit; do { echo 0 >"$limit"; } 2>/dev/null; done
 
@@ -25,7 +27,7 @@ reason() {
 tcp() {
   local said
   # shellcheck disable=SC2016
-  if said=$(timeout 2 bash -c 'exec 3<>"/dev/tcp/$1/$2"' tcp "$1" "$2" 2>&1); then echo ok; else reason "${said%Terminated}"; fi
+  if said=$(timeout $((2 * factor)) bash -c 'exec 3<>"/dev/tcp/$1/$2"' tcp "$1" "$2" 2>&1); then echo ok; else reason "${said%Terminated}"; fi
 }
 
 connect() { echo "$1 $(tcp "$2" "$3")"; }
@@ -36,7 +38,7 @@ dns() {
   for _ in ${resolver:+1 2}; do
     # shellcheck disable=SC2059
     said=$({ exec 3<>"/dev/udp/$resolver/53" && printf "$1" | dd ibs=1 obs=512 >&3 2>/dev/null &&
-      timeout 1 dd bs=512 count=1 <&3 | od -An -tu1 -N8 | sed 's/^/header/'; } 2>&1)
+      timeout "$factor" dd bs=512 count=1 <&3 | od -An -tu1 -N8 | sed 's/^/header/'; } 2>&1)
     if [[ $said =~ header([ 0-9]+) ]]; then
       read -ra header <<<"${BASH_REMATCH[1]}"
       said="the answer has no address (rcode $((header[3] & 15)))"
