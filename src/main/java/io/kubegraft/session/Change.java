@@ -47,7 +47,13 @@ public final class Change {
       return exitCode;
     }
     output.people().println();
-    exitCode = planAndRun(requested);
+    try {
+      exitCode = planAndRun(requested);
+    } catch (RefusedException e) {
+      System.err.println(
+          "Note: the first control plane is up. What follows concerns only the remaining hosts.");
+      throw e;
+    }
     return exitCode == ExitCode.REFUSED || exitCode == ExitCode.FAILED
         ? ExitCode.PARTIAL
         : exitCode;
