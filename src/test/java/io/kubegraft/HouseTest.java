@@ -49,6 +49,7 @@ class HouseTest {
           entry(
               "operation",
               Set.of(
+                  "settings",
                   "layout",
                   "backup",
                   "problem",
@@ -67,13 +68,22 @@ class HouseTest {
           entry("release", Set.of("problem")),
           entry("remote", Set.of("time", "problem")),
           entry("layout", Set.of("inventory", "cluster", "release")),
-          entry("plan", Set.of("problem", "inventory", "cluster", "release", "layout")),
+          entry("settings", Set.of("inventory", "cluster", "layout")),
+          entry("plan", Set.of("settings", "problem", "inventory", "cluster", "release", "layout")),
           entry("diagram", Set.of("problem", "inventory", "cluster", "plan")),
           entry("observe", Set.of("time", "problem", "remote", "cluster")),
           entry(
               "graft",
               Set.of(
-                  "layout", "backup", "time", "problem", "remote", "observe", "cluster", "plan",
+                  "settings",
+                  "layout",
+                  "backup",
+                  "time",
+                  "problem",
+                  "remote",
+                  "observe",
+                  "cluster",
+                  "plan",
                   "release")),
           entry(
               "run",
@@ -93,6 +103,7 @@ class HouseTest {
           entry(
               "session",
               Set.of(
+                  "settings",
                   "backup",
                   "time",
                   "problem",
@@ -175,6 +186,13 @@ class HouseTest {
                   .collect(Collectors.toSet())),
           entry("plan.store", OF_PLANNERS),
           entry("plan.reset", OF_PLANNERS),
+          entry("plan.settings", Set.of("plan", "plan.step", "plan.role")),
+          entry(
+              "plan.reconfigure",
+              Stream.concat(OF_PLANNERS.stream(), Stream.of("plan.settings", "plan.rolling"))
+                  .collect(Collectors.toSet())),
+          entry("operation.reconfigure", Set.of()),
+          entry("graft.reconfigure", Set.of("graft.step", "graft.controlplane", "graft.etcd")),
           entry("operation.reset", Set.of("operation.certificates")),
           entry("plan.reboot", OF_PLANNERS),
           entry("operation.backup", Set.of("operation.certificates")),

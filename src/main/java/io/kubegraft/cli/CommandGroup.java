@@ -37,6 +37,7 @@ enum CommandGroup {
       List.of(
           UpgradeCommand.class,
           FetchCommand.class,
+          ReconfigureCommand.class,
           RebootCommand.class,
           CertsCommand.class,
           DefragCommand.class)),

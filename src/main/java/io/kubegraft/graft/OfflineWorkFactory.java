@@ -72,8 +72,11 @@ public final class OfflineWorkFactory {
 
   /// @throws IllegalArgumentException for a step that needs a live cluster
   public Work workFor(Step step) {
-    Host host = fleet.host(step.host());
-    return switch (step.action()) {
+    return workFor(fleet.host(step.host()), step.action());
+  }
+
+  Work workFor(Host host, Action planned) {
+    return switch (planned) {
       case Action.Prepare prepare -> new Preparation(host, prepare, proxies.apply(host.name()));
       case Action.StartRuntime runtime -> new RuntimeStart(host, runtime);
       case Action.LoadImages images ->
@@ -95,7 +98,9 @@ public final class OfflineWorkFactory {
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
       case RemovalAction.DeleteMember delete -> new MemberCleaning(host, delete);
       case RemovalAction.CleanHost clean -> new HostCleaning(host, clean);
-      case Action _ -> throw new IllegalArgumentException(step.id() + " needs a live cluster");
+      case Action _ ->
+          throw new IllegalArgumentException(
+              planned.kind() + "/" + host.name() + " needs a live cluster");
     };
   }
 

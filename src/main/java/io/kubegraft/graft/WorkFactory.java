@@ -21,19 +21,16 @@ import io.kubegraft.graft.controlplane.KeepalivedUpdate;
 import io.kubegraft.graft.controlplane.KubeProxyRollout;
 import io.kubegraft.graft.controlplane.KubeProxyServer;
 import io.kubegraft.graft.controlplane.KubeadmConfigMap;
-import io.kubegraft.graft.controlplane.KubeconfigServers;
 import io.kubegraft.graft.controlplane.KubeletGate;
 import io.kubegraft.graft.controlplane.LiveControlPlanes;
 import io.kubegraft.graft.controlplane.LocalProxyStart;
 import io.kubegraft.graft.controlplane.OutdatedMark;
-import io.kubegraft.graft.controlplane.ProxyUpstreams;
 import io.kubegraft.graft.controlplane.RenewalSlot;
 import io.kubegraft.graft.controlplane.SharedFiles;
 import io.kubegraft.graft.controlplane.WorkerMark;
 import io.kubegraft.graft.controlplane.WorkerPromotion;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.create.ControlPlaneWork;
-import io.kubegraft.graft.etcd.EtcdCertificates;
 import io.kubegraft.graft.etcd.EtcdFiles;
 import io.kubegraft.graft.etcd.EtcdPeerList;
 import io.kubegraft.graft.etcd.EtcdPreflight;
@@ -51,7 +48,6 @@ import io.kubegraft.graft.etcd.NetworkStoreWork;
 import io.kubegraft.graft.etcd.StackedMember;
 import io.kubegraft.graft.etcd.V2Shutdown;
 import io.kubegraft.graft.image.ImageCopy;
-import io.kubegraft.graft.image.ReleaseCopy;
 import io.kubegraft.graft.image.ReleaseSending;
 import io.kubegraft.graft.join.DonorFiles;
 import io.kubegraft.graft.node.ControlPlaneStop;
@@ -85,6 +81,7 @@ import io.kubegraft.graft.node.UpgradePause;
 import io.kubegraft.graft.reboot.HostCommand;
 import io.kubegraft.graft.reboot.HostReboot;
 import io.kubegraft.graft.reboot.HostReturn;
+import io.kubegraft.graft.reconfigure.HostReconfiguration;
 import io.kubegraft.graft.rolling.RollingEngine;
 import io.kubegraft.graft.step.ProxyVariables;
 import io.kubegraft.graft.step.StepException;
@@ -102,6 +99,7 @@ import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.RebootAction;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.StageAction;
@@ -165,6 +163,7 @@ public final class WorkFactory {
 
   private Work workFor(Step step, Host host) {
     return switch (step.action()) {
+      case Reconfigure change -> HostReconfiguration.work(cluster, host, change);
       case Action.Recheck _ -> rolling.recheck(host);
       case CreateAction.SmokeTest test ->
           Work.waiting(
@@ -286,8 +285,7 @@ public final class WorkFactory {
   private Work upgradeWork(Host host, UpgradeAction action) {
     return switch (action) {
       case UpgradeAction.SendRelease release -> new ReleaseSending(host, release);
-      case UpgradeAction.CopyRelease release ->
-          new ReleaseCopy(routes, fleet.host(release.donor()), host, release);
+      case UpgradeAction.CopyRelease release -> offline.workFor(host, release);
       case UpgradeAction.ControlPlane plane ->
           new ControlPlaneUpgrade(cluster.api(), new LiveControlPlanes(cluster, down), host, plane);
 
@@ -337,8 +335,7 @@ public final class WorkFactory {
   private Work etcdWork(Host host, EtcdAction action) {
     return switch (action) {
       case EtcdAction.Snapshot snapshot -> new EtcdSnapshot(host, snapshot);
-      case EtcdAction.Certificates certificates ->
-          new EtcdCertificates(fleet.host(certificates.signer()), host, certificates);
+      case EtcdAction.Certificates certificates -> offline.workFor(host, certificates);
       case EtcdAction.CopyEtcd files ->
           new EtcdFiles(routes, fleet.host(files.donor()), host, cluster.etcd(), files);
       case EtcdAction.Preflight preflight ->
@@ -361,7 +358,7 @@ public final class WorkFactory {
     return switch (action) {
       case ControlPlaneAction.KubeadmConfig config -> new KubeadmConfigMap(cluster.api(), config);
       case ControlPlaneAction.ClusterInfo info -> new ClusterInfoMap(cluster.api(), info);
-      case ControlPlaneAction.Kubeconfigs kubeconfigs -> new KubeconfigServers(host, kubeconfigs);
+      case ControlPlaneAction.Kubeconfigs kubeconfigs -> offline.workFor(host, kubeconfigs);
       case ControlPlaneAction.NameApiServer name ->
           ApiServerUpdate.naming(cluster.api(), planes, host, name);
       case ControlPlaneAction.FollowEndpoint follow -> new EndpointFollow(cluster, host, follow);
@@ -383,7 +380,7 @@ public final class WorkFactory {
           new RenewalSlot(host, slot.others().stream().map(fleet::host).toList());
       case ControlPlaneAction.UpdateApiServer server ->
           new ApiServerUpdate(cluster.api(), planes, host, server);
-      case ControlPlaneAction.UpdateProxy proxy -> new ProxyUpstreams(host, proxy);
+      case ControlPlaneAction.UpdateProxy proxy -> offline.workFor(host, proxy);
       case ControlPlaneAction.HaproxyServers haproxy -> new HaproxyUpdate(host, haproxy);
       case ControlPlaneAction.KeepalivedPeers peers -> new KeepalivedUpdate(host, peers);
       case ControlPlaneAction.ShareAddress share ->

@@ -1,24 +1,29 @@
 package io.kubegraft.inventory;
 
+import static io.kubegraft.inventory.Setting.Mutability.BY_RECONFIGURE;
 import static io.kubegraft.inventory.Setting.Mutability.BY_UPGRADE;
 import static io.kubegraft.inventory.Setting.Mutability.FIXED;
 import static io.kubegraft.inventory.Setting.Mutability.MUTABLE;
 import static io.kubegraft.inventory.SettingFormat.ADDRESS;
+import static io.kubegraft.inventory.SettingFormat.BASE64;
 import static io.kubegraft.inventory.SettingFormat.BLOCK;
 import static io.kubegraft.inventory.SettingFormat.CIPHER;
 import static io.kubegraft.inventory.SettingFormat.FLAG;
 import static io.kubegraft.inventory.SettingFormat.FLAT_MAP;
+import static io.kubegraft.inventory.SettingFormat.GATES;
 import static io.kubegraft.inventory.SettingFormat.LIST;
 import static io.kubegraft.inventory.SettingFormat.MAP;
-import static io.kubegraft.inventory.SettingFormat.MAPS;
+import static io.kubegraft.inventory.SettingFormat.MIRRORS;
 import static io.kubegraft.inventory.SettingFormat.NAME;
 import static io.kubegraft.inventory.SettingFormat.NAMES;
 import static io.kubegraft.inventory.SettingFormat.NUMBER;
 import static io.kubegraft.inventory.SettingFormat.PATH;
 import static io.kubegraft.inventory.SettingFormat.PROXY_MODE;
 import static io.kubegraft.inventory.SettingFormat.SUBNET;
+import static io.kubegraft.inventory.SettingFormat.SYSCTLS;
 import static io.kubegraft.inventory.SettingFormat.TEXT;
 import static io.kubegraft.inventory.SettingFormat.VERSION;
+import static io.kubegraft.inventory.SettingFormat.VOLUMES;
 import static io.kubegraft.inventory.SettingPlace.ADDON;
 import static io.kubegraft.inventory.SettingPlace.API_SERVER;
 import static io.kubegraft.inventory.SettingPlace.CLUSTER;
@@ -40,11 +45,13 @@ import static io.kubegraft.inventory.SettingPlace.SCHEDULER;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// The settings of a new cluster. Each constant is named after its inventory variable.
+/// The settings of a cluster. Each constant is named after its inventory variable.
 ///
 /// A row with a key needs no other code: its value is written to that key of its place. The key `*`
-/// merges a dictionary. Rows without a key are read by the templates in `layout`.
+/// merges a dictionary. Rows without a key are read by the templates in `layout`, and by
+/// `DesiredValues`.
 public enum Setting {
   KUBE_VERSION(
       VERSION,
@@ -79,9 +86,14 @@ public enum Setting {
       "Cluster DNS gets its third address"),
   KUBE_PODS_SUBNET(SUBNET, "10.233.64.0/18", CLUSTER, "networking.podSubnet", FIXED, ""),
   SUPPLEMENTARY_ADDRESSES_IN_SSL_KEYS(
-      NAMES, "", CLUSTER, "", MUTABLE, "Added to `apiServer.certSANs`"),
+      NAMES, "", CLUSTER, "", BY_RECONFIGURE, "Added to `apiServer.certSANs`"),
   KUBE_FEATURE_GATES(
-      LIST, "", CLUSTER, "", MUTABLE, "`Name=true`; for the control plane and the kubelet"),
+      GATES,
+      "",
+      CLUSTER,
+      "",
+      BY_RECONFIGURE,
+      "`Name=true`; for each component that has no list of its own"),
   LOADBALANCER_APISERVER(
       FLAT_MAP,
       "",
@@ -106,12 +118,17 @@ public enum Setting {
   KUBE_VIP_CONTROLPLANE_ENABLED(FLAG, "false", KUBE_VIP, "cp_enable", MUTABLE, ""),
   KUBE_VIP_SERVICES_ENABLED(FLAG, "false", KUBE_VIP, "svc_enable", MUTABLE, ""),
   KUBE_APISERVER_NODE_PORT_RANGE(
-      TEXT, "30000-32767", API_SERVER, "service-node-port-range", MUTABLE, ""),
-  EVENT_TTL_DURATION(TEXT, "1h0m0s", API_SERVER, "event-ttl", MUTABLE, ""),
+      TEXT, "30000-32767", API_SERVER, "service-node-port-range", BY_RECONFIGURE, ""),
+  EVENT_TTL_DURATION(TEXT, "1h0m0s", API_SERVER, "event-ttl", BY_RECONFIGURE, ""),
   KUBE_APISERVER_ENABLE_ADMISSION_PLUGINS(
-      LIST, "", API_SERVER, "enable-admission-plugins", MUTABLE, "NodeRestriction is always added"),
+      LIST,
+      "",
+      API_SERVER,
+      "enable-admission-plugins",
+      BY_RECONFIGURE,
+      "NodeRestriction is always added"),
   KUBE_APISERVER_DISABLE_ADMISSION_PLUGINS(
-      LIST, "", API_SERVER, "disable-admission-plugins", MUTABLE, ""),
+      LIST, "", API_SERVER, "disable-admission-plugins", BY_RECONFIGURE, ""),
   KUBE_ENCRYPT_SECRET_DATA(
       FLAG,
       "false",
@@ -121,66 +138,109 @@ public enum Setting {
       "The key is generated on the first control plane, in ssl/secrets_encryption.yaml"),
   KUBE_ENCRYPTION_ALGORITHM(CIPHER, "secretbox", API_SERVER, "", MUTABLE, ""),
   KUBE_ENCRYPTION_RESOURCES(LIST, "secrets", API_SERVER, "", MUTABLE, ""),
-  KUBERNETES_AUDIT(FLAG, "false", API_SERVER, "", MUTABLE, "Logs to /var/log/kubernetes/audit"),
+  KUBERNETES_AUDIT(
+      FLAG, "false", API_SERVER, "", BY_RECONFIGURE, "Logs to /var/log/kubernetes/audit"),
   AUDIT_POLICY_CUSTOM_RULES(
       BLOCK,
       "",
       API_SERVER,
       "",
-      MUTABLE,
+      BY_RECONFIGURE,
       "The policy's rules, as YAML. Default: the metadata of each request"),
-  AUDIT_LOG_MAXAGE(NUMBER, "30", API_SERVER, "audit-log-maxage", MUTABLE, ""),
-  AUDIT_LOG_MAXBACKUPS(NUMBER, "10", API_SERVER, "audit-log-maxbackup", MUTABLE, ""),
-  AUDIT_LOG_MAXSIZE(NUMBER, "100", API_SERVER, "audit-log-maxsize", MUTABLE, ""),
-  KUBE_OIDC_AUTH(FLAG, "false", API_SERVER, "", MUTABLE, ""),
-  KUBE_OIDC_URL(TEXT, "", API_SERVER, "oidc-issuer-url", MUTABLE, ""),
-  KUBE_OIDC_CLIENT_ID(TEXT, "", API_SERVER, "oidc-client-id", MUTABLE, ""),
+  AUDIT_LOG_PATH(
+      TEXT,
+      "/var/log/audit/kube-apiserver-audit.log",
+      API_SERVER,
+      "audit-log-path",
+      BY_RECONFIGURE,
+      "In the pod; `-` is its standard output"),
+  AUDIT_LOG_MAXAGE(NUMBER, "30", API_SERVER, "audit-log-maxage", BY_RECONFIGURE, ""),
+  AUDIT_LOG_MAXBACKUPS(NUMBER, "10", API_SERVER, "audit-log-maxbackup", BY_RECONFIGURE, ""),
+  AUDIT_LOG_MAXSIZE(NUMBER, "100", API_SERVER, "audit-log-maxsize", BY_RECONFIGURE, ""),
+  KUBE_OIDC_AUTH(FLAG, "false", API_SERVER, "", BY_RECONFIGURE, ""),
+  KUBE_OIDC_URL(TEXT, "", API_SERVER, "oidc-issuer-url", BY_RECONFIGURE, ""),
+  KUBE_OIDC_CLIENT_ID(TEXT, "", API_SERVER, "oidc-client-id", BY_RECONFIGURE, ""),
   KUBE_OIDC_CA_FILE(
-      PATH, "", API_SERVER, "oidc-ca-file", MUTABLE, "Below /etc/kubernetes/ssl or /etc/ssl/certs"),
+      PATH,
+      "",
+      API_SERVER,
+      "oidc-ca-file",
+      BY_RECONFIGURE,
+      "Below /etc/kubernetes/ssl or /etc/ssl/certs"),
   KUBE_OIDC_CA_CERT(
-      BLOCK, "", API_SERVER, "", MUTABLE, "In base64; written to `kube_oidc_ca_file`"),
-  KUBE_OIDC_USERNAME_CLAIM(TEXT, "", API_SERVER, "oidc-username-claim", MUTABLE, ""),
-  KUBE_OIDC_USERNAME_PREFIX(TEXT, "", API_SERVER, "oidc-username-prefix", MUTABLE, ""),
-  KUBE_OIDC_GROUPS_CLAIM(TEXT, "", API_SERVER, "oidc-groups-claim", MUTABLE, ""),
-  KUBE_OIDC_GROUPS_PREFIX(TEXT, "", API_SERVER, "oidc-groups-prefix", MUTABLE, ""),
-  KUBE_KUBEADM_APISERVER_EXTRA_ARGS(FLAT_MAP, "", API_SERVER, "*", MUTABLE, ""),
+      BASE64, "", API_SERVER, "", BY_RECONFIGURE, "In base64; written to `kube_oidc_ca_file`"),
+  KUBE_OIDC_USERNAME_CLAIM(TEXT, "", API_SERVER, "oidc-username-claim", BY_RECONFIGURE, ""),
+  KUBE_OIDC_USERNAME_PREFIX(TEXT, "", API_SERVER, "oidc-username-prefix", BY_RECONFIGURE, ""),
+  KUBE_OIDC_GROUPS_CLAIM(TEXT, "", API_SERVER, "oidc-groups-claim", BY_RECONFIGURE, ""),
+  KUBE_OIDC_GROUPS_PREFIX(TEXT, "", API_SERVER, "oidc-groups-prefix", BY_RECONFIGURE, ""),
+  KUBE_APISERVER_FEATURE_GATES(GATES, "", API_SERVER, "", BY_RECONFIGURE, ""),
+  APISERVER_EXTRA_VOLUMES(
+      VOLUMES,
+      "",
+      API_SERVER,
+      "",
+      BY_RECONFIGURE,
+      "Each with `name`, `hostPath`, `mountPath` and optionally `readOnly: false`"),
+  KUBE_KUBEADM_APISERVER_EXTRA_ARGS(FLAT_MAP, "", API_SERVER, "*", BY_RECONFIGURE, ""),
   KUBE_NETWORK_NODE_PREFIX(NUMBER, "24", CONTROLLER_MANAGER, "node-cidr-mask-size", FIXED, ""),
-  KUBE_KUBEADM_CONTROLLER_EXTRA_ARGS(FLAT_MAP, "", CONTROLLER_MANAGER, "*", MUTABLE, ""),
-  KUBE_KUBEADM_SCHEDULER_EXTRA_ARGS(FLAT_MAP, "", SCHEDULER, "*", MUTABLE, ""),
-  ETCD_QUOTA_BACKEND_BYTES(NUMBER, "2147483648", ETCD, "ETCD_QUOTA_BACKEND_BYTES", MUTABLE, ""),
-  ETCD_HEARTBEAT_INTERVAL(NUMBER, "250", ETCD, "ETCD_HEARTBEAT_INTERVAL", MUTABLE, ""),
-  ETCD_ELECTION_TIMEOUT(NUMBER, "5000", ETCD, "ETCD_ELECTION_TIMEOUT", MUTABLE, ""),
-  ETCD_COMPACTION_RETENTION(TEXT, "8", ETCD, "ETCD_AUTO_COMPACTION_RETENTION", MUTABLE, ""),
-  ETCD_EXTRA_VARS(FLAT_MAP, "", ETCD, "*", MUTABLE, ""),
-  KUBELET_MAX_PODS(NUMBER, "110", KUBELET, "maxPods", MUTABLE, ""),
-  KUBE_CPU_RESERVED(TEXT, "100m", KUBELET, "kubeReserved.cpu", MUTABLE, ""),
-  KUBE_MEMORY_RESERVED(TEXT, "256Mi", KUBELET, "kubeReserved.memory", MUTABLE, ""),
-  SYSTEM_CPU_RESERVED(TEXT, "500m", KUBELET, "systemReserved.cpu", MUTABLE, ""),
-  SYSTEM_MEMORY_RESERVED(TEXT, "512Mi", KUBELET, "systemReserved.memory", MUTABLE, ""),
-  EVICTION_HARD(FLAT_MAP, "", KUBELET, "evictionHard", MUTABLE, ""),
-  KUBELET_SECCOMP_DEFAULT(FLAG, "", KUBELET, "seccompDefault", MUTABLE, ""),
+  KUBE_CONTROLLER_FEATURE_GATES(GATES, "", CONTROLLER_MANAGER, "", BY_RECONFIGURE, ""),
+  CONTROLLER_MANAGER_EXTRA_VOLUMES(VOLUMES, "", CONTROLLER_MANAGER, "", BY_RECONFIGURE, ""),
+  KUBE_KUBEADM_CONTROLLER_EXTRA_ARGS(FLAT_MAP, "", CONTROLLER_MANAGER, "*", BY_RECONFIGURE, ""),
+  KUBE_SCHEDULER_FEATURE_GATES(GATES, "", SCHEDULER, "", BY_RECONFIGURE, ""),
+  SCHEDULER_EXTRA_VOLUMES(VOLUMES, "", SCHEDULER, "", BY_RECONFIGURE, ""),
+  KUBE_KUBEADM_SCHEDULER_EXTRA_ARGS(FLAT_MAP, "", SCHEDULER, "*", BY_RECONFIGURE, ""),
+  ETCD_QUOTA_BACKEND_BYTES(
+      NUMBER, "2147483648", ETCD, "ETCD_QUOTA_BACKEND_BYTES", BY_RECONFIGURE, ""),
+  ETCD_HEARTBEAT_INTERVAL(NUMBER, "250", ETCD, "ETCD_HEARTBEAT_INTERVAL", BY_RECONFIGURE, ""),
+  ETCD_ELECTION_TIMEOUT(NUMBER, "5000", ETCD, "ETCD_ELECTION_TIMEOUT", BY_RECONFIGURE, ""),
+  ETCD_COMPACTION_RETENTION(TEXT, "8", ETCD, "ETCD_AUTO_COMPACTION_RETENTION", BY_RECONFIGURE, ""),
+  ETCD_EXTRA_VARS(FLAT_MAP, "", ETCD, "*", BY_RECONFIGURE, ""),
+  KUBELET_MAX_PODS(NUMBER, "110", KUBELET, "maxPods", BY_RECONFIGURE, ""),
+  KUBE_CPU_RESERVED(TEXT, "100m", KUBELET, "kubeReserved.cpu", BY_RECONFIGURE, ""),
+  KUBE_MEMORY_RESERVED(TEXT, "256Mi", KUBELET, "kubeReserved.memory", BY_RECONFIGURE, ""),
+  SYSTEM_CPU_RESERVED(TEXT, "500m", KUBELET, "systemReserved.cpu", BY_RECONFIGURE, ""),
+  SYSTEM_MEMORY_RESERVED(TEXT, "512Mi", KUBELET, "systemReserved.memory", BY_RECONFIGURE, ""),
+  EVICTION_HARD(FLAT_MAP, "", KUBELET, "evictionHard", BY_RECONFIGURE, ""),
+  KUBELET_SECCOMP_DEFAULT(FLAG, "", KUBELET, "seccompDefault", BY_RECONFIGURE, ""),
   KUBELET_FAIL_CGROUP_V1(
-      FLAG, "", KUBELET, "failCgroupV1", MUTABLE, "Default: false on hosts with cgroup v1"),
-  KUBELET_CONFIG_EXTRA_ARGS(MAP, "", KUBELET, "*", MUTABLE, ""),
+      FLAG, "", KUBELET, "failCgroupV1", BY_RECONFIGURE, "Default: false on hosts with cgroup v1"),
+  KUBELET_CPU_MANAGER_POLICY(
+      NAME, "", KUBELET, "cpuManagerPolicy", BY_RECONFIGURE, "A change drains the node"),
+  KUBELET_IMAGE_GC_HIGH_THRESHOLD(
+      NUMBER, "", KUBELET, "imageGCHighThresholdPercent", BY_RECONFIGURE, ""),
+  KUBELET_IMAGE_GC_LOW_THRESHOLD(
+      NUMBER, "", KUBELET, "imageGCLowThresholdPercent", BY_RECONFIGURE, ""),
+  KUBELET_LOGFILES_MAX_NR(NUMBER, "", KUBELET, "containerLogMaxFiles", BY_RECONFIGURE, ""),
+  KUBELET_LOGFILES_MAX_SIZE(TEXT, "", KUBELET, "containerLogMaxSize", BY_RECONFIGURE, ""),
+  KUBELET_FEATURE_GATES(GATES, "", KUBELET, "", BY_RECONFIGURE, ""),
+  KUBELET_CONFIG_EXTRA_ARGS(MAP, "", KUBELET, "*", BY_RECONFIGURE, ""),
   KUBELET_CUSTOM_FLAGS(LIST, "", KUBELET_FLAGS, "", MUTABLE, ""),
-  NODE_LABELS(MAP, "", NODE, "", MUTABLE, "Per host"),
-  NODE_TAINTS(LIST, "", NODE, "", MUTABLE, "Per host"),
+  NODE_LABELS(MAP, "", NODE, "", BY_RECONFIGURE, "Per host"),
+  NODE_TAINTS(LIST, "", NODE, "", BY_RECONFIGURE, "Per host"),
+  ADDITIONAL_SYSCTL(SYSCTLS, "", SettingPlace.SYSCTL, "", BY_RECONFIGURE, "Per host"),
+
   KUBE_PROXY_MODE(
       PROXY_MODE, "iptables", KUBE_PROXY, "mode", MUTABLE, "Kubespray's default is ipvs"),
-  KUBE_PROXY_STRICT_ARP(FLAG, "false", KUBE_PROXY, "ipvs.strictARP", MUTABLE, ""),
-  KUBE_PROXY_SCHEDULER(NAME, "rr", KUBE_PROXY, "ipvs.scheduler", MUTABLE, ""),
+  KUBE_PROXY_STRICT_ARP(FLAG, "false", KUBE_PROXY, "ipvs.strictARP", BY_RECONFIGURE, ""),
+  KUBE_PROXY_SCHEDULER(NAME, "rr", KUBE_PROXY, "ipvs.scheduler", BY_RECONFIGURE, ""),
   KUBE_PROXY_METRICS_BIND_ADDRESS(
-      TEXT, "127.0.0.1:10249", KUBE_PROXY, "metricsBindAddress", MUTABLE, ""),
+      TEXT, "127.0.0.1:10249", KUBE_PROXY, "metricsBindAddress", BY_RECONFIGURE, ""),
   KUBE_PROXY_CONNTRACK_MAX_PER_CORE(
       NUMBER,
       "",
       KUBE_PROXY,
       "conntrack.maxPerCore",
-      MUTABLE,
+      BY_RECONFIGURE,
       "Default: 0 on hosts that are containers"),
+  KUBE_PROXY_FEATURE_GATES(GATES, "", KUBE_PROXY, "", BY_RECONFIGURE, ""),
   KUBE_PROXY_REMOVE(FLAG, "false", KUBE_PROXY, "", MUTABLE, ""),
   CONTAINERD_REGISTRIES_MIRRORS(
-      MAPS, "", CONTAINERD, "", MUTABLE, "One certs.d/PREFIX/hosts.toml for each entry"),
+      MIRRORS,
+      "",
+      CONTAINERD,
+      "",
+      BY_RECONFIGURE,
+      "One certs.d/PREFIX/hosts.toml for each entry; it needs no restart"),
   CONTAINERD_EXTRA_RUNTIME_ARGS(
       FLAT_MAP,
       "",
@@ -217,7 +277,7 @@ public enum Setting {
   CUSTOM_CNI_CHART_RELEASE_NAME(NAME, "", NETWORK, "", FIXED, "Default: the chart's name"),
   CUSTOM_CNI_CHART_NAMESPACE(NAME, "kube-system", NETWORK, "", FIXED, ""),
   CUSTOM_CNI_CHART_VALUES(MAP, "", NETWORK, "", MUTABLE, ""),
-  UPSTREAM_DNS_SERVERS(NAMES, "", DNS, "", MUTABLE, "Default: each node's own servers"),
+  UPSTREAM_DNS_SERVERS(NAMES, "", DNS, "", BY_RECONFIGURE, "Default: each node's own servers"),
   ENABLE_NODELOCALDNS(FLAG, "false", DNS, "", MUTABLE, "Kubespray's default is true"),
   NODELOCALDNS_IP(ADDRESS, "169.254.25.10", DNS, "", MUTABLE, ""),
   METRICS_SERVER_ENABLED(
@@ -241,7 +301,9 @@ public enum Setting {
 
   /// Whether a live cluster can get another value.
   public enum Mutability {
+    /// With Kubespray, or by hand.
     MUTABLE,
+    BY_RECONFIGURE,
     BY_UPGRADE,
     FIXED
   }
@@ -272,7 +334,7 @@ public enum Setting {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  SettingFormat format() {
+  public SettingFormat format() {
     return format;
   }
 
@@ -297,10 +359,24 @@ public enum Setting {
   }
 
   /// The flag without which it has no effect.
-  Optional<Setting> enabledBy() {
+  public Optional<Setting> enabledBy() {
     if (name().startsWith("AUDIT_")) {
       return Optional.of(KUBERNETES_AUDIT);
     }
     return Optional.of(KUBE_OIDC_AUTH).filter(_ -> name().startsWith("KUBE_OIDC_"));
+  }
+
+  /// Whether `reconfigure` compares it with the cluster.
+  public boolean isCompared() {
+    return mutability == BY_RECONFIGURE;
+  }
+
+  public static Optional<Setting> named(String variable) {
+    return Stream.of(values()).filter(it -> it.variable().equals(variable)).findFirst();
+  }
+
+  /// Whether a joining node gets its own value instead of its donor's.
+  public boolean isPerNode() {
+    return isCompared() && (place == KUBELET || place == CONTAINERD);
   }
 }

@@ -26,7 +26,11 @@ public enum SettingFormat {
   NAMES("a list of DNS names or addresses", "[\\w*:\\[][\\w.:\\]-]*"),
   MAP("a dictionary", ""),
   FLAT_MAP("a dictionary of one-line values", "\\P{Cntrl}*"),
-  MAPS("a list of dictionaries", "");
+  BASE64("base64", "[A-Za-z0-9+/\\s]+={0,2}\\s*"),
+  GATES("a list of Name=true or Name=false", "(?i)\\w+=(true|false)"),
+  MIRRORS("a list with a prefix for each registry, and a host for each mirror", "\\w[\\w.:-]*"),
+  VOLUMES("a list of {name, hostPath, mountPath}", "[a-z0-9-]{1,63}( /\\P{Cntrl}*){2}"),
+  SYSCTLS("a list of {name, value}", "\\w[\\w-]*((\\.[\\w-]+)+|(/[\\w-]+)+)");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -61,7 +65,7 @@ public enum SettingFormat {
         .map(value ->
             switch (this) {
               case FLAG -> parse(inventory.bool(host, variable).orElseThrow().toString());
-              case LIST, NAMES, MAPS ->
+              case LIST, NAMES, GATES, MIRRORS, VOLUMES, SYSCTLS ->
                   valid(
                       tree(inventory.list(host, variable).orElseThrow()),
                       inventory,
@@ -85,8 +89,30 @@ public enum SettingFormat {
     boolean valid =
         switch (this) {
           case MAP -> true;
-          case MAPS -> value.valueStream().allMatch(JsonNode::isObject);
-          case LIST, NAMES -> value.valueStream().allMatch(this::matches);
+          case MIRRORS ->
+              value
+                  .valueStream()
+                  .allMatch(it ->
+                      matches(it.path("prefix"))
+                          && it.path("mirrors")
+                              .valueStream()
+                              .allMatch(mirror -> mirror.path("host").isTextual()));
+          case VOLUMES ->
+              value
+                  .valueStream()
+                  .allMatch(it ->
+                      String.join(
+                              " ",
+                              it.path("name").asText(),
+                              it.path("hostPath").asText(),
+                              it.path("mountPath").asText())
+                          .matches(pattern));
+          case SYSCTLS ->
+              value
+                  .valueStream()
+                  .allMatch(it -> matches(it.path("name")) && it.hasNonNull("value"));
+          case BASE64 -> value.asText().replaceAll("\\s", "").length() % 4 == 0 && matches(value);
+          case LIST, NAMES, GATES -> value.valueStream().allMatch(this::matches);
           case FLAT_MAP ->
               value
                   .propertyStream()

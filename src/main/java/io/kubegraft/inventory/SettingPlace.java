@@ -13,6 +13,7 @@ public enum SettingPlace {
   KUBELET("Kubelet", "kubelet-config.yaml", "kubelet"),
   KUBELET_FLAGS("Kubelet flags", "kubelet.env", "kubelet"),
   NODE("Labels and taints", "the Node object", "nothing"),
+  SYSCTL("Kernel parameters", "/etc/sysctl.d", "nothing"),
   KUBE_PROXY("kube-proxy", "ConfigMap kube-proxy", "kube-proxy"),
   CONTAINERD("containerd", "/etc/containerd", "containerd"),
   PROXY("HTTP proxy", "containerd.service.d/http-proxy.conf", "containerd"),

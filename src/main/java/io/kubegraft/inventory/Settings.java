@@ -1,6 +1,7 @@
 package io.kubegraft.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -8,16 +9,57 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The value of each [Setting] in one inventory. Values may hold passwords, so it never prints
 /// them.
 public final class Settings {
+  private static final Pattern REFERENCE = Pattern.compile("\\{\\{.*?}}");
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "(?i)true|false|listed|\\d{1,4}|(\\d+[hms])+|(\\S+ r[ow] )?/(etc|var|usr|opt)/.*");
   private final Map<Setting, JsonNode> values = new EnumMap<>(Setting.class);
   private final Map<Setting, Origin> origins = new EnumMap<>(Setting.class);
   private final Set<Setting> varying = EnumSet.noneOf(Setting.class);
 
+  private final Set<Setting> fromSecrets = EnumSet.noneOf(Setting.class);
+
   private Settings() {}
+
+  /// What one host sets of the variables that `reconfigure` compares.
+  ///
+  /// @param unreadable is told of each that is malformed or can't be resolved; it then counts as
+  ///   unset
+  public static Settings ofHost(
+      Inventory given, String host, BiConsumer<Setting, InventoryException> unreadable) {
+    Inventory inventory = given.withKubesprayGroups();
+    Map<String, Located> written = inventory.merged(host);
+    Settings settings = new Settings();
+    for (Setting setting : Setting.values()) {
+      Located located = written.get(setting.variable());
+      if (located != null && setting.isCompared() && setting.place() != SettingPlace.NODE) {
+        try {
+          settings.read(inventory, setting, List.of(host));
+        } catch (InventoryException e) {
+          unreadable.accept(setting, e);
+        }
+        if (REFERENCE
+            .matcher(located.value().toString())
+            .results()
+            .anyMatch(it -> SecretText.isName(it.group()))) {
+          settings.fromSecrets.add(setting);
+        }
+      }
+    }
+    return settings;
+  }
+
+  /// The names of the variables that are set for a host.
+  public static Set<String> variablesOf(Inventory inventory, String host) {
+    return inventory.withKubesprayGroups().merged(host).keySet();
+  }
 
   /// Reads etcd's settings from its first host, and all others from the first control plane.
   ///
@@ -32,7 +74,7 @@ public final class Settings {
             .toList();
     Settings settings = new Settings();
     for (Setting setting : Setting.values()) {
-      if (setting.place() != SettingPlace.NODE) {
+      if (setting.place() != SettingPlace.NODE && setting.place() != SettingPlace.SYSCTL) {
         settings.read(
             inventory,
             setting,
@@ -99,10 +141,7 @@ public final class Settings {
 
   /// By its variable; empty for a variable that is not in the table.
   public Optional<String> find(String variable) {
-    return Stream.of(Setting.values())
-        .filter(it -> it.variable().equals(variable))
-        .findFirst()
-        .flatMap(this::find);
+    return Setting.named(variable).flatMap(this::find);
   }
 
   public boolean isOn(Setting setting) {
@@ -154,5 +193,50 @@ public final class Settings {
     String plugin =
         find(Setting.KUBEGRAFT_NETWORK_PLUGIN).orElse(text(Setting.KUBE_NETWORK_PLUGIN));
     return plugin.equals("cni") ? "none" : plugin;
+  }
+
+  /// Whether the inventory sets it, and enables its feature.
+  public boolean isSet(Setting setting) {
+    return origins.containsKey(setting) && setting.enabledBy().map(this::isOn).orElse(true);
+  }
+
+  /// Whether the key, or a variable that the setting refers to, has the name of a secret.
+  public boolean isSecret(Setting setting, String key, String value) {
+    return (fromSecrets.contains(setting)
+            || SecretText.isName(key.replace('-', '_'))
+            || key.matches("(?i).*(header/.*|[-_]key( .*)?)"))
+        && !HARMLESS.matcher(value).matches();
+  }
+
+  /// The variable with a component's feature gates: its own list replaces `kube_feature_gates`.
+  public Optional<Setting> gatesOf(SettingPlace place) {
+    return withFormat(place, SettingFormat.GATES)
+        .map(own -> list(own).isEmpty() ? Setting.KUBE_FEATURE_GATES : own);
+  }
+
+  public Map<String, Boolean> gates(SettingPlace place) {
+    Map<String, Boolean> gates = new LinkedHashMap<>();
+    gatesOf(place)
+        .map(this::list)
+        .orElse(List.of())
+        .forEach(gate -> gates.put(gate.replaceFirst("=.*", ""), gate.matches("(?i).*=true")));
+    return gates;
+  }
+
+  /// A component's extra volumes, as kubeadm takes them. They are read-only by default.
+  public List<JsonNode> volumes(SettingPlace place) {
+    return withFormat(place, SettingFormat.VOLUMES).stream()
+        .flatMap(it -> value(it).valueStream())
+        .<JsonNode>map(it ->
+            ((ObjectNode) it)
+                .put("readOnly", it.path("readOnly").asBoolean(!it.path("writable").asBoolean()))
+                .retain("name", "hostPath", "mountPath", "readOnly"))
+        .toList();
+  }
+
+  private static Optional<Setting> withFormat(SettingPlace place, SettingFormat format) {
+    return Stream.of(Setting.values())
+        .filter(it -> it.place() == place && it.format() == format)
+        .findFirst();
   }
 }

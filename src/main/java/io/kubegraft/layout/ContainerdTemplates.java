@@ -81,7 +81,7 @@ public record ContainerdTemplates(Blueprint blueprint) {
                 blueprint.mirrors().name(Images.pause(blueprint.kubernetes().minor()))));
   }
 
-  private static LayoutFile hosts(JsonNode registry) {
+  public static LayoutFile hosts(JsonNode registry) {
     String prefix = registry.path("prefix").asText();
     StringBuilder text = new StringBuilder();
     // Without a server, containerd falls back on the registry itself.

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// kubeadm-config.yaml, and the files that it makes the API server read.
 public record KubeadmTemplate(Blueprint blueprint) {
   static final String V1BETA4 = "kubeadm.k8s.io/v1beta4";
-  private static final String AUDIT_POLICY =
+  public static final String AUDIT_POLICY =
       "/etc/kubernetes/audit-policy/apiserver-audit-policy.yaml";
   private static final String ENCRYPTION = LayoutFile.CERTIFICATES + "/secrets_encryption.yaml";
 
@@ -47,8 +47,8 @@ public record KubeadmTemplate(Blueprint blueprint) {
                 Stream.of(init(cluster.path("apiVersion").asText()), cluster, kubeProxy(), kubelet)
                     .map(YamlTree::print))));
     if (blueprint.backup().isEmpty()) {
-      auditPolicy().ifPresent(files::add);
-      oidcCa().ifPresent(files::add);
+      auditPolicy(settings()).ifPresent(files::add);
+      oidcCa(settings()).ifPresent(files::add);
     }
     return files;
   }
@@ -106,15 +106,7 @@ public record KubeadmTemplate(Blueprint blueprint) {
     }
     if (settings().isOn(Setting.KUBERNETES_AUDIT)) {
       server.put("audit-policy-file", AUDIT_POLICY);
-      server.put("audit-log-path", "/var/log/audit/kube-apiserver-audit.log");
-      cluster.set(
-          "apiServer",
-          YamlTree.parse(
-              """
-              extraVolumes:
-              - {name: audit-policy, hostPath: /etc/kubernetes/audit-policy, mountPath: /etc/kubernetes/audit-policy, readOnly: true}
-              - {name: audit-logs, hostPath: /var/log/kubernetes/audit, mountPath: /var/log/audit, pathType: DirectoryOrCreate}
-              """));
+      cluster.withArray("/apiServer/extraVolumes").addAll(auditVolumes());
     }
     server.putAll(flags(SettingPlace.API_SERVER));
     // The flag replaces kubeadm's own, which has only this plugin.
@@ -122,17 +114,34 @@ public record KubeadmTemplate(Blueprint blueprint) {
         "enable-admission-plugins",
         (_, plugins) ->
             plugins.contains("NodeRestriction") ? plugins : "NodeRestriction," + plugins);
-    putFlags(cluster, "apiServer", server);
-    putFlags(cluster, "controllerManager", flags(SettingPlace.CONTROLLER_MANAGER));
-    putFlags(cluster, "scheduler", flags(SettingPlace.SCHEDULER));
+    putComponent(cluster, "apiServer", SettingPlace.API_SERVER, server);
+    putComponent(
+        cluster,
+        "controllerManager",
+        SettingPlace.CONTROLLER_MANAGER,
+        flags(SettingPlace.CONTROLLER_MANAGER));
+    putComponent(cluster, "scheduler", SettingPlace.SCHEDULER, flags(SettingPlace.SCHEDULER));
     return cluster;
+  }
+
+  public static List<JsonNode> auditVolumes() {
+    return YamlTree.parse(
+            """
+            extraVolumes:
+            - {name: audit-policy, hostPath: /etc/kubernetes/audit-policy, mountPath: /etc/kubernetes/audit-policy, readOnly: true}
+            - {name: audit-logs, hostPath: /var/log/kubernetes/audit, mountPath: /var/log/audit, pathType: DirectoryOrCreate}
+            """)
+        .path("extraVolumes")
+        .valueStream()
+        .toList();
   }
 
   private Map<String, String> flags(SettingPlace place) {
     Map<String, String> flags = new LinkedHashMap<>(Map.of("profiling", "false"));
-    if (!settings().list(Setting.KUBE_FEATURE_GATES).isEmpty()) {
-      flags.put("feature-gates", String.join(",", settings().list(Setting.KUBE_FEATURE_GATES)));
-    }
+    settings()
+        .gates(place)
+        .forEach((name, on) ->
+            flags.merge("feature-gates", name + "=" + on, (all, gate) -> all + "," + gate));
     settings()
         .keysOf(place)
         .forEach((name, value) ->
@@ -144,7 +153,11 @@ public record KubeadmTemplate(Blueprint blueprint) {
     return flags;
   }
 
-  private static void putFlags(ObjectNode cluster, String component, Map<String, String> flags) {
+  private void putComponent(
+      ObjectNode cluster, String component, SettingPlace place, Map<String, String> flags) {
+    settings()
+        .volumes(place)
+        .forEach(volume -> cluster.withArray("/" + component + "/extraVolumes").add(volume));
     ArrayNode list = cluster.withObjectProperty(component).putArray("extraArgs");
     flags.forEach((name, value) -> list.addObject().put("name", name).put("value", value));
   }
@@ -195,17 +208,22 @@ public record KubeadmTemplate(Blueprint blueprint) {
   }
 
   private ObjectNode kubeProxy() {
-    return YamlTree.with(
-        YamlTree.object()
-            .put("apiVersion", "kubeproxy.config.k8s.io/v1alpha1")
-            .put("kind", "KubeProxyConfiguration")
-            .put("clusterCIDR", settings().text(Setting.KUBE_PODS_SUBNET)),
-        settings().keysOf(SettingPlace.KUBE_PROXY));
+    ObjectNode config =
+        YamlTree.with(
+            YamlTree.object()
+                .put("apiVersion", "kubeproxy.config.k8s.io/v1alpha1")
+                .put("kind", "KubeProxyConfiguration")
+                .put("clusterCIDR", settings().text(Setting.KUBE_PODS_SUBNET)),
+            settings().keysOf(SettingPlace.KUBE_PROXY));
+    settings()
+        .gates(SettingPlace.KUBE_PROXY)
+        .forEach((name, on) -> config.withObjectProperty("featureGates").put(name, on));
+    return config;
   }
 
-  private Optional<LayoutFile> auditPolicy() {
+  public static Optional<LayoutFile> auditPolicy(Settings settings) {
     String rules =
-        settings()
+        settings
             .find(Setting.AUDIT_POLICY_CUSTOM_RULES)
             .orElse(
                 """
@@ -223,16 +241,16 @@ public record KubeadmTemplate(Blueprint blueprint) {
                 AUDIT_POLICY,
                 "640",
                 "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n" + rules.indent(2)))
-        .filter(_ -> settings().isOn(Setting.KUBERNETES_AUDIT));
+        .filter(_ -> settings.isOn(Setting.KUBERNETES_AUDIT));
   }
 
-  private Optional<LayoutFile> oidcCa() {
-    return settings()
+  public static Optional<LayoutFile> oidcCa(Settings settings) {
+    return settings
         .find(Setting.KUBE_OIDC_CA_CERT)
-        .filter(_ -> settings().isOn(Setting.KUBE_OIDC_AUTH))
+        .filter(_ -> settings.isSet(Setting.KUBE_OIDC_CA_FILE))
         .map(encoded ->
             new LayoutFile(
-                settings().text(Setting.KUBE_OIDC_CA_FILE),
+                settings.text(Setting.KUBE_OIDC_CA_FILE),
                 "644",
                 new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)));
   }

@@ -111,11 +111,9 @@ public record NodeTemplates(Blueprint blueprint, String resolvConf) {
             settings.isOn(Setting.ENABLE_NODELOCALDNS)
                 ? settings.text(Setting.NODELOCALDNS_IP)
                 : blueprint.serviceAddress(3));
-    for (String gate : settings.list(Setting.KUBE_FEATURE_GATES)) {
-      config
-          .withObjectProperty("featureGates")
-          .put(gate.replaceFirst("=.*", ""), gate.matches("(?i).*=true"));
-    }
+    settings
+        .gates(SettingPlace.KUBELET)
+        .forEach((name, on) -> config.withObjectProperty("featureGates").put(name, on));
     return YamlTree.with(config, settings.keysOf(SettingPlace.KUBELET));
   }
 

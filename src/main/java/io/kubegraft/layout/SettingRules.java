@@ -30,7 +30,7 @@ public final class SettingRules {
     rules.subnets();
     rules.network();
     rules.endpoint();
-    rules.others();
+    rules.oidc();
     return rules.found;
   }
 
@@ -185,24 +185,7 @@ public final class SettingRules {
     }
   }
 
-  private void others() {
-    require(
-        settings.list(Setting.KUBE_FEATURE_GATES).stream()
-            .allMatch(gate -> gate.matches("(?i)\\w+=(true|false)")),
-        Setting.KUBE_FEATURE_GATES,
-        "must list Name=true or Name=false");
-    require(
-        settings
-            .value(Setting.CONTAINERD_REGISTRIES_MIRRORS)
-            .valueStream()
-            .allMatch(registry ->
-                registry.path("prefix").asText().matches("\\w[\\w.:-]*")
-                    && registry
-                        .path("mirrors")
-                        .valueStream()
-                        .allMatch(mirror -> mirror.path("host").isTextual())),
-        Setting.CONTAINERD_REGISTRIES_MIRRORS,
-        "needs a prefix for each registry, and a host for each mirror");
+  private void oidc() {
     if (settings.isOn(Setting.KUBE_OIDC_AUTH)) {
       require(
           settings.text(Setting.KUBE_OIDC_URL).startsWith("https://"),
@@ -220,13 +203,6 @@ public final class SettingRules {
               : file.matches("/etc/kubernetes/ssl/(?!(ca|sa)\\.|apiserver|front-proxy)\\w[^/]*"),
           Setting.KUBE_OIDC_CA_FILE,
           "must be a file in /etc/ssl/certs, or a new file in /etc/kubernetes/ssl with its content in kube_oidc_ca_cert");
-      require(
-          certificate
-              .map(it -> it.replaceAll("\\s", ""))
-              .filter(it -> it.length() % 4 != 0 || !it.matches("[A-Za-z0-9+/]+={0,2}"))
-              .isEmpty(),
-          Setting.KUBE_OIDC_CA_CERT,
-          "must be base64");
     }
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
@@ -18,9 +19,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
-/// One TLS connection that is opened only to see which certificate is served; nothing is sent over
-/// it, so whom it leads to need not be trusted. It stays open until closed: behind a proxy that
-/// sends each connection to where there are fewest, several at once reach every server.
+/// One TLS connection that is opened only to see which certificate is served; no secret is sent
+/// over it, so whom it leads to need not be trusted. It stays open until closed: behind a proxy
+/// that sends each connection to where there are fewest, several at once reach every server.
 public final class ServedCertificate implements AutoCloseable {
   private final SSLSocket socket;
   private final X509Certificate certificate;
@@ -50,6 +51,15 @@ public final class ServedCertificate implements AutoCloseable {
       plain.close();
       throw e;
     }
+  }
+
+  /// The status line of an anonymous request, such as a kubelet's probe sends.
+  public String probe(String path) throws IOException {
+    socket
+        .getOutputStream()
+        .write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+    return new String(
+        socket.getInputStream().readNBytes("HTTP/1.0 200".length()), StandardCharsets.UTF_8);
   }
 
   public X509Certificate certificate() {

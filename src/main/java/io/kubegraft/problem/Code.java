@@ -550,6 +550,11 @@ public enum Code {
       "A host reboots only if it can come back and the cluster can tolerate its absence."
           + " The first failure stops the run, and that node stays cordoned. ConfigMap"
           + " `kube-system/kubegraft-reboot` records which hosts are done."),
+  RECONFIGURE(
+      Group.STEPS,
+      "A setting was refused, or was rolled back",
+      "The component's own binary checks a new setting, and one host tries it first. A host that fails restores its old files,"
+          + " even if kubegraft is killed or the host reboots. Fix or remove the variable, or skip it with `--only`."),
   ETCD_CERTIFICATES(
       Group.STEPS,
       "etcd certificates are missing or wrong",

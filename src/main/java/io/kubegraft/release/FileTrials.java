@@ -22,7 +22,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 public final class FileTrials {
   /// A kubelet lists all that is wrong with its configuration, and ends: this one always is. The
   /// others would stop one that took it.
-  private static final List<String> STOPS_A_KUBELET =
+  public static final List<String> STOPS_A_KUBELET =
       List.of(
           "--oom-score-adj=1001",
           "--cert-dir=/dev/null/kubegraft",
@@ -92,7 +92,8 @@ public final class FileTrials {
         folder -> ofKubelet(Said.by(kubelet.path(), all, filled(folder, files))));
   }
 
-  private static Answer ofKubelet(Said said) throws IOException {
+  /// Interprets the output of a kubelet that was started with [#STOPS_A_KUBELET].
+  public static Answer ofKubelet(Said said) throws IOException {
     Matcher invalid = INVALID.matcher(said.text());
     Matcher unreadable = UNREADABLE.matcher(said.text());
     String why;

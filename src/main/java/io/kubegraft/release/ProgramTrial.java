@@ -14,7 +14,18 @@ import java.util.regex.Pattern;
 /// no list of removed flags is needed, and it never gets as far as to start: it only prints its
 /// version. A kubelet prints that before it looks at feature gates, so for these it gets a label
 /// that no kubelet accepts.
-record ProgramTrial(Path program) {
+public record ProgramTrial(String name, Launcher launcher) {
+  /// Runs the binary, here or on a host, and returns all that it printed.
+  public interface Launcher {
+    String run(List<String> arguments) throws IOException;
+  }
+
+  ProgramTrial(Path program) {
+    this(
+        String.valueOf(program.getFileName()),
+        arguments -> Said.by(program, arguments, Path.of("/")).text());
+  }
+
   private static final String GATES = "feature-gates";
   private static final String VERSION = "--version";
   private static final Pattern ARGUMENT =
@@ -47,7 +58,7 @@ record ProgramTrial(Path program) {
 
   /// @param arguments of the older one's command line
   /// @throws IOException if it does not run here, or says neither yes nor no
-  List<RefusedSetting> refuses(List<String> arguments) throws IOException {
+  public List<RefusedSetting> refuses(List<String> arguments) throws IOException {
     List<Flag> flags = flags(arguments);
     List<RefusedSetting> refused = new ArrayList<>(ofFlags(flags));
     try {
@@ -115,7 +126,7 @@ record ProgramTrial(Path program) {
   /// All together first: some depend on others.
   private List<RefusedSetting> ofGates(Flag gates) throws IOException {
     List<String> stop =
-        program.endsWith(ReleaseFile.KUBELET.fileName()) ? STOPS_A_KUBELET : List.of(VERSION);
+        name.equals(ReleaseFile.KUBELET.fileName()) ? STOPS_A_KUBELET : List.of(VERSION);
     String ofAll = ask(List.of(gates), stop);
     List<RefusedSetting> refused = new ArrayList<>();
     for (String gate : GATE.matcher(ofAll).find() ? gates.items() : List.<String>of()) {
@@ -158,6 +169,6 @@ record ProgramTrial(Path program) {
   private String ask(List<Flag> flags, List<String> stop) throws IOException {
     List<String> arguments = new ArrayList<>(flags.stream().map(Flag::written).toList());
     arguments.addAll(stop);
-    return Said.by(program, arguments, Path.of("/")).text();
+    return launcher.run(arguments);
   }
 }

@@ -10,6 +10,7 @@ import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.settings.NewNodeSettings;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.WorkloadPolicy;
 import io.kubegraft.problem.Code;
@@ -49,6 +50,7 @@ final class ClusterTarget<F> extends Target {
     LiveCluster cluster = session.cluster();
     Plan plan =
         StepSurvey.admitted(operation.plan(session.spec(), now), session.fleet(), session.forks());
+    plan = NewNodeSettings.addTo(plan, session.spec(), session.inventory());
     plan = StageSurvey.noted(plan, session, state());
     if (!plan.steps().isEmpty() && !operation.goesOnDuringARotation()) {
       plan =

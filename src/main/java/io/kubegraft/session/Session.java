@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 
 /// One inventory and the live cluster that it speaks of, connected.
 public final class Session implements HostAccess {
+  private final Inventory inventory;
   private final ClusterSpec spec;
   private final Fleet fleet;
   private final LiveCluster cluster;
@@ -37,7 +38,13 @@ public final class Session implements HostAccess {
   private final DonorFiles donors = new DonorFiles();
 
   private Session(
-      ClusterSpec spec, Fleet fleet, LiveCluster cluster, int forks, Settling settling) {
+      Inventory inventory,
+      ClusterSpec spec,
+      Fleet fleet,
+      LiveCluster cluster,
+      int forks,
+      Settling settling) {
+    this.inventory = inventory;
     this.spec = spec;
     this.fleet = fleet;
     this.cluster = cluster;
@@ -116,7 +123,7 @@ public final class Session implements HostAccess {
         cluster.close();
         cluster = connect.apply(real, last);
       }
-      return new Session(spec, fleet, cluster.among(real), forks, settling);
+      return new Session(inventory, spec, fleet, cluster.among(real), forks, settling);
     } catch (OutageException e) {
       try (fleet) {
         List<String> up =
@@ -156,6 +163,10 @@ public final class Session implements HostAccess {
 
   private static List<String> names(ClusterSpec spec, Role role) {
     return spec.with(role).stream().map(HostSpec::name).toList();
+  }
+
+  Inventory inventory() {
+    return inventory;
   }
 
   public DonorFiles donors() {

@@ -68,7 +68,8 @@ public final class StatusReading {
         session.cluster().api().rotations().all(),
         StoreReport.NONE,
         Map.of(),
-        List.of());
+        List.of(),
+        SettingsSurvey.differing(session, state));
   }
 
   /// By member ID; where the inventory knows none, the address.

@@ -41,6 +41,7 @@ class AnsibleOptionsTest {
         "check",
         "remove n1",
         "reboot",
+        "reconfigure",
         "upgrade --to 1.37",
         "backup",
         "certs",

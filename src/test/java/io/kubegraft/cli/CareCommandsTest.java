@@ -32,6 +32,9 @@ class CareCommandsTest {
           restore pom.xml --yes                                | 3 | --yes
           restore pom.xml --password-file pom.xml --accept-rotated all | 3 | there is no key all
           recover --backup pom.xml --password-file pom.xml     | 4 | is not a kubegraft backup
+          reconfigure --only kubelet_max_pod                   | 3 | did you mean kubelet_max_pods
+          reconfigure --only kube_pods_subnet                  | 3 | in a live cluster
+          reconfigure -e kubelet_max_pods=many                 | 3 | must be a whole number
           reboot k8s-nod4                                      | 3 | matches no host
           reboot --max-unavailable 0                                   | 3 | must be 1 or more
           reboot --run patch&&/sbin/reboot                     | 3 | must not reboot

@@ -30,6 +30,7 @@ class CommonOptionsTest {
           "endpoint api.example.org",
           "upgrade --to 1.36",
           "reboot",
+          "reconfigure",
           "certs renew",
           "certs rotate ca",
           "backup --into FOLDER --password-file FOLDER/password",

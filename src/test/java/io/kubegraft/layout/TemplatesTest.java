@@ -56,6 +56,9 @@ class TemplatesTest {
           kube_oidc_auth: true, kube_oidc_client_id: 'a: b' | kubeadm-config.yaml | name: oidc-client-id value: 'a: b'
           kube_apiserver_enable_admission_plugins: [AlwaysPullImages] | kubeadm-config.yaml | NodeRestriction,AlwaysPullImages
           kube_kubeadm_scheduler_extra_args: {v: 4} | kubeadm-config.yaml | name: v value: '4'
+          kube_feature_gates: [A=true], kubelet_feature_gates: [B=false] | kubelet-config.yaml | featureGates: B: false
+          kube_feature_gates: [A=true, B=False] | kubeadm-config.yaml | name: feature-gates value: A=true,B=false
+          scheduler_extra_volumes: [{name: a, hostPath: /a, mountPath: /b}] | kubeadm-config.yaml | mountPath: /b readOnly: true
           kube_memory_reserved: 1Gi | kubelet-config.yaml | memory: 1Gi
           node_taints: ['a=b:NoSchedule'] | kubeadm-config.yaml | effect: NoSchedule key: a value: b
           etcd_extra_vars: {ETCD_LOG_LEVEL: warn} | etcd.env | ETCD_LOG_LEVEL=warn
@@ -142,9 +145,9 @@ class TemplatesTest {
     StringBuilder page =
         new StringBuilder(
             """
-            # Settings of a new cluster
+            # Settings
 
-            [`kubegraft create`](../guides/creating.md) reads these inventory variables. None is required. Paths are below `/etc/kubernetes` unless they are absolute, and the key `*` merges a dictionary. *Later* says whether a live cluster can get another value, with Kubespray or by hand; kubegraft itself changes only versions.
+            [`kubegraft create`](../guides/creating.md) reads these inventory variables. None is required. Paths are below `/etc/kubernetes` unless they are absolute, and the key `*` merges a dictionary. *Later* says how a live cluster gets another value: with [`reconfigure`](../guides/reconfiguring.md), which ignores these defaults, with `upgrade`, or by hand (or with Kubespray).
 
             This page is generated from `inventory/Setting.java`.
             """);
@@ -165,7 +168,8 @@ class TemplatesTest {
                           code.apply(it.byDefault()),
                           code.apply(it.key()),
                           switch (it.mutability()) {
-                            case MUTABLE -> "Yes";
+                            case MUTABLE -> "By hand";
+                            case BY_RECONFIGURE -> "`reconfigure`";
                             case BY_UPGRADE -> "`upgrade`";
                             case FIXED -> "No";
                           },

@@ -6,9 +6,11 @@ import io.kubegraft.backup.BackupKey;
 import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.cluster.certificates.Rotated;
 import io.kubegraft.inventory.ClusterSpec;
+import io.kubegraft.layout.Blueprints;
 import io.kubegraft.operation.backup.BackUp;
 import io.kubegraft.operation.defrag.Defragment;
 import io.kubegraft.operation.reboot.Reboot;
+import io.kubegraft.operation.reconfigure.ReconfigureCluster;
 import io.kubegraft.operation.replace.Replace;
 import io.kubegraft.operation.replace.ReplaceInPlace;
 import io.kubegraft.plan.Plan;
@@ -16,8 +18,10 @@ import io.kubegraft.plan.backup.RestorePlan;
 import io.kubegraft.plan.backup.RestoreRequest;
 import io.kubegraft.plan.etcd.BackupFit;
 import io.kubegraft.plan.reboot.RebootRequest;
+import io.kubegraft.plan.reconfigure.SimulatedSettings;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.settings.SettingsScope;
 import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.session.Stops;
 import java.nio.file.Path;
@@ -169,5 +173,29 @@ final class CareTasks {
                 .allMatch(host ->
                     host.boots == (due.contains(host) ? 1 : 0)
                         && host.patched == wanted.command().isPresent()));
+  }
+
+  static Task reconfigure(Random random) {
+    ModelCluster cluster = cluster(random);
+    ClusterSpec spec = cluster.spec();
+    ReconfigureCluster operation =
+        SimulatedSettings.operation(
+            Blueprints.read(
+                "[kube_control_plane]\n" + String.join("\n", spec.namesWithRole()),
+                "event_ttl_duration: 2h, etcd_compaction_retention: 1, kubelet_max_pods: 50"
+                    + (random.nextInt(3) == 0 ? ", kubelet_cpu_manager_policy: static" : "")),
+            SettingsScope.ALL);
+    return Task.of(
+        cluster,
+        operation,
+        looks -> cluster.settings.survey(operation, spec, looks.state()),
+        () ->
+            assertThat(cluster.machines(host -> host.registered))
+                .allMatch(host ->
+                    !host.cordoned
+                        && cluster
+                            .settings
+                            .text(host.name, "kubelet/config.yaml")
+                            .contains("maxPods: 50")));
   }
 }

@@ -22,6 +22,7 @@ import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.RebootAction;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.StageAction;
@@ -33,6 +34,7 @@ import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Minor;
+import io.kubegraft.settings.Store;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -107,6 +109,16 @@ final class Effects {
             host.labels.remove(RoleChange.LABEL);
           });
       case Action.Recheck _ -> List.of();
+      case Reconfigure action ->
+          List.of(() -> {
+            if (action.store() == Store.HOST && action.subject().isServer()) {
+              healthGate.run();
+            }
+            assertThat(host.drained || action.mode() != Reconfigure.Mode.DRAINED)
+                .as("drained first")
+                .isTrue();
+            cluster.settings.apply(host.name, action);
+          });
       case Action.OwnName _ -> List.of(() -> host.ownName = true);
       case Action.AddLocalProxy proxy -> List.of(() -> host.upstreams = proxy.servers());
       case CertificateAction action -> ofCertificates(action);

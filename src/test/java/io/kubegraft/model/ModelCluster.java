@@ -9,6 +9,7 @@ import io.kubegraft.plan.Specs;
 import io.kubegraft.plan.UpgradeWorld;
 import io.kubegraft.plan.certificates.Keyring;
 import io.kubegraft.plan.certificates.Surveys;
+import io.kubegraft.plan.reconfigure.SimulatedSettings;
 import io.kubegraft.plan.role.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /// is on and what runs. {@link Looks} reads it as the surveys do, and {@link Effects} changes it as
 /// the steps do.
 final class ModelCluster {
+  final SimulatedSettings settings = new SimulatedSettings();
   static final String LOCAL = "https://127.0.0.1:6443";
 
   /// Whether kubeadm runs etcd beside each API server; else it is a service, as with Kubespray.

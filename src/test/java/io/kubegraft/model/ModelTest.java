@@ -84,6 +84,10 @@ class ModelTest {
                 CareTasks::rebuild,
                 "etcd-aside etcd-remove learner pod-learner promote etcd-rebuilt"),
             operation("reboot", CareTasks::reboot, "cordon drain run reboot return uncordon"),
+            operation(
+                "reconfigure",
+                CareTasks::reconfigure,
+                "set-server set-kubelet set-config cordon drain uncordon"),
             operation("recover", Task::recover, "stand-aside copy-data alone follow"))
         .filter(each ->
             ((Named<?>) each.get()[0])

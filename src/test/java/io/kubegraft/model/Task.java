@@ -287,7 +287,8 @@ record Task(
                       .map(it -> looks.removal(it.removal()))
                       .map(removal ->
                           new GrowAndRejoin.OfRejoin(
-                              removal, looks.growth(spec, rejoin.without(removal), scope))));
+                              removal, looks.growth(spec, rejoin.without(removal), scope))),
+                  List.of());
             },
             () -> cluster.machines.values().forEach(host -> hasItsRoles(cluster, host)));
     return new Task(

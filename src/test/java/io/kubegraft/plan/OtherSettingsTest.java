@@ -41,8 +41,7 @@ class OtherSettingsTest {
         .contains(
             new Note(
                 "k8s-node6 gets the donor's settings, which differ from the inventory's:"
-                    + " containerd_storage_dir /data (k8s-node4: not set), kubelet_max_pods 250 (k8s-node4:"
-                    + " 110); Kubespray's next run applies them"));
+                    + " containerd_storage_dir /data (k8s-node4: not set); Kubespray's next run applies them"));
   }
 
   @Test

@@ -61,6 +61,15 @@ class KubeadmChainIT {
 
   @Test
   @Order(2)
+  void aFlagAndAKubeletSettingChange(Lab lab) {
+    new Kubegraft(lab, state)
+        .run("reconfigure", ChangedSettings.VARIABLES, "--yes", "-i", inventory("k8s-node1"))
+        .mustBeOk();
+    ChangedSettings.assertKept(lab, "k8s-node1", "k8s-node4");
+  }
+
+  @Test
+  @Order(3)
   void itGetsAnEndpoint(Lab lab) {
     try (Traffic _ = new Traffic(lab, state)) {
       new Kubegraft(lab, state)
@@ -82,7 +91,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void itGoesBackToABackupAndIsDefragmented(Lab lab, @TempDir Path backups) {
     Kubegraft kubegraft = new Kubegraft(lab, state).with("KUBEGRAFT_BACKUP_PASSWORD", "secret");
     String inventory = inventory("k8s-node1");
@@ -124,7 +133,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void itsOnlyControlPlaneReboots(Lab lab) {
     String boot = "cat /proc/sys/kernel/random/boot_id";
     String before = lab.must("k8s-node1", boot);
@@ -139,7 +148,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void itsCaIsRotatedAndTheOldCredentialIsRefused(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     String inventory = inventory("k8s-node1");
@@ -168,7 +177,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void aSecondControlPlaneIsStaged(Lab lab) {
     new Kubegraft(lab, state)
         .run(
@@ -181,7 +190,7 @@ class KubeadmChainIT {
 
   /// No oracle: the only member and the only API server are down while they restart.
   @Test
-  @Order(7)
+  @Order(8)
   void aStagedUpgradeDisturbsNothingAndThenCopiesNothingMore(
       Lab lab, @TempDir Path releases, @TempDir Path other) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
@@ -213,6 +222,7 @@ class KubeadmChainIT {
         .contains("release k8s-node1", "programs k8s-node4", "images k8s-node4");
     assertThat(Staging.hosts(kubegraft, all)).containsExactly("k8s-node2");
     upgrade.assertUpgraded("k8s-node1", "1.35");
+    ChangedSettings.assertKept(lab, "k8s-node1", "k8s-node4");
     Upgrades.assertEtcdUpgraded(kubegraft, inventory("k8s-node1"), "the only voter is up");
     assertThat(lab.kubectl("-n", "kube-system", "get", "pods", "-ojsonpath={..spec..image}"))
         .contains("coredns:v1.14.");
@@ -250,18 +260,19 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void theHostThatWasStagedBeforeTheUpgradeJoinsWithTheNewVersion(Lab lab) {
     new Kubegraft(lab, state).apply(0, "--accept-even", "-i", inventory("k8s-node1", "k8s-node2"));
 
     assertThat(lab.kubectl("get", "node", "k8s-node2")).contains(" Ready ", "v1.36.");
+    ChangedSettings.assertKept(lab, "k8s-node2", "k8s-node4");
     String binaries =
         "cd /usr/bin && cksum kubelet kubeadm kubectl containerd ctr runc /opt/cni/bin/*";
     assertThat(lab.must("k8s-node2", binaries)).isEqualTo(lab.must("k8s-node1", binaries));
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void theSecondControlPlaneIsReplaced(Lab lab) {
     String all = inventory("k8s-node1", "k8s-node2", "k8s-node3");
 
@@ -281,7 +292,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void itsCertificatesAreRenewed(Lab lab) {
     String serial =
         "openssl s_client -connect 10.200.70.13:2380 </dev/null 2>&1 | openssl x509 -noout -serial";
@@ -299,7 +310,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(11)
+  @Order(12)
   void oneOfTwoMembersIsLostAndTheOtherGoesOn(Lab lab) {
     lab.off("k8s-node3");
 
@@ -312,7 +323,7 @@ class KubeadmChainIT {
   }
 
   @Test
-  @Order(12)
+  @Order(13)
   void itIssuesAKubeconfigAndIsReset(Lab lab) {
     Kubegraft kubegraft = new Kubegraft(lab, state);
     String inventory = inventory("k8s-node1");

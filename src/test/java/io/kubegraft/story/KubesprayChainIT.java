@@ -36,7 +36,7 @@ class KubesprayChainIT {
   /// A kubelet of this version marks its pods as not ready when it restarts.
   @Test
   @Order(0)
-  void certificatesAreRenewedWithoutAnOutageThoughBothReplicasShareANode(Lab lab) {
+  void settingsChangeWithoutAnOutageThoughBothReplicasShareANode(Lab lab) {
     lab.ofEra(Lab.PREBUILT, false);
     Traffic.deploy(lab, "k8s-node4");
     String kubelet = lab.must("k8s-node4", "pgrep -x kubelet");
@@ -44,13 +44,18 @@ class KubesprayChainIT {
     try (Traffic _ = new Traffic(lab, state)) {
       assertThat(
               new Kubegraft(lab, state)
-                  .run("certs", "renew", "--expiring=366d", "--yes", "-i", "examples/1-start.ini")
+                  .run(
+                      "reconfigure",
+                      ChangedSettings.VARIABLES,
+                      "--yes",
+                      "-i",
+                      "examples/1-start.ini")
                   .mustBeOk())
-          .containsPattern("default/shop.*: no downtime")
-          .contains("no outage seen");
+          .containsPattern("default/shop.*: no downtime");
     }
 
     assertThat(lab.must("k8s-node4", "pgrep -x kubelet")).isNotEqualTo(kubelet);
+    ChangedSettings.assertKept(lab, "k8s-node1", "k8s-node4");
   }
 
   @Test
@@ -120,6 +125,7 @@ class KubesprayChainIT {
           .isEqualTo(authorities);
     }
     lab.assertInService("k8s-node6");
+    ChangedSettings.assertKept(lab, "k8s-node3", "k8s-node6");
     assertThat(lab.taints("k8s-node2"))
         .isEqualTo(lab.taints("k8s-node1"))
         .contains("node-role.kubernetes.io/", ":NoSchedule");
@@ -324,6 +330,7 @@ class KubesprayChainIT {
     }
 
     upgrade.assertUpgraded("k8s-node2", Lab.PREBUILT);
+    ChangedSettings.assertKept(lab, "k8s-node2", "k8s-node4");
     assertThat(lab.must("k8s-node2", "kubectl get configmap stored -o jsonpath={.data.written}"))
         .isEqualTo("before");
     Upgrades.assertEtcdUpgraded(kubegraft, inventory, "the only voter is up");

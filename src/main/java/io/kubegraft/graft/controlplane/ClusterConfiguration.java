@@ -1,65 +1,49 @@
 package io.kubegraft.graft.controlplane;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.observe.call.Certificates;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import java.io.StringReader;
-import java.io.StringWriter;
+import io.kubegraft.settings.YamlEditor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.DumperOptions;
-import org.yaml.snakeyaml.DumperOptions.FlowStyle;
-import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.representer.Representer;
 
-/// Edits the text of kubeadm's ClusterConfiguration by its structure. What is not edited keeps its
-/// place, its value and how it is quoted: the document is never turned into values and back, in
-/// which a `"1.20"` or `0644` could become something else.
+/// Edits kubeadm's ClusterConfiguration.
 final class ClusterConfiguration {
   private static final Next NEXT =
       Next.kubectl("-n kube-system get configmap kubeadm-config -o yaml");
+  private static final String ENDPOINTS = "etcd/external/endpoints";
+  private static final String HTTP_ENDPOINTS = "etcd/external/httpEndpoints";
+  private static final String SANS = "apiServer/certSANs";
 
-  private static final List<String> ENDPOINTS = List.of("etcd", "external", "endpoints");
-  private static final List<String> HTTP_ENDPOINTS = List.of("etcd", "external", "httpEndpoints");
+  private final YamlEditor yaml;
 
-  private final MappingNode root;
-
-  private ClusterConfiguration(MappingNode root) {
-    this.root = root;
+  private ClusterConfiguration(YamlEditor yaml) {
+    this.yaml = yaml;
   }
 
   static ClusterConfiguration of(String text) {
-    if (yaml().compose(new StringReader(text)) instanceof MappingNode root) {
-      return new ClusterConfiguration(root);
+    try {
+      return new ClusterConfiguration(new YamlEditor(text));
+    } catch (IllegalArgumentException e) {
+      throw new StepException(
+          Code.KUBEADM_CONFIG, "the ClusterConfiguration is not a YAML mapping", NEXT, e);
     }
-    throw new StepException(
-        Code.KUBEADM_CONFIG, "the ClusterConfiguration is not a YAML mapping", NEXT);
   }
 
   String text() {
-    StringWriter text = new StringWriter();
-    yaml().serialize(root, text);
-    return text.toString();
+    return yaml.text();
   }
 
   Optional<String> apiVersion() {
-    return child(root, "apiVersion")
-        .filter(ScalarNode.class::isInstance)
-        .map(node -> ((ScalarNode) node).getValue());
+    return yaml.get("apiVersion").asOptional().map(JsonNode::asText);
   }
 
   boolean hasEtcdEndpoints(Collection<String> endpoints) {
@@ -87,21 +71,17 @@ final class ClusterConfiguration {
     if (hasEtcdEndpoints(endpoints)) {
       return;
     }
-    MappingNode external =
-        child(root, "etcd")
-            .flatMap(etcd -> child(etcd, "external"))
-            .filter(MappingNode.class::isInstance)
-            .map(MappingNode.class::cast)
-            .orElseThrow(() ->
-                new StepException(
-                    Code.KUBEADM_CONFIG,
-                    "kubeadm-config has no external etcd (etcd.external), so these can't be added: "
-                        + String.join(", ", endpoints),
-                    NEXT));
+    if (!yaml.get("etcd/external").isObject()) {
+      throw new StepException(
+          Code.KUBEADM_CONFIG,
+          "kubeadm-config has no external etcd (etcd.external), so these can't be added: "
+              + String.join(", ", endpoints),
+          NEXT);
+    }
     boolean http = followHttp(endpoints);
-    put(external, "endpoints", sequence(endpoints));
+    put(ENDPOINTS, endpoints);
     if (http) {
-      put(external, "httpEndpoints", sequence(endpoints));
+      put(HTTP_ENDPOINTS, endpoints);
     }
   }
 
@@ -117,7 +97,7 @@ final class ClusterConfiguration {
     }
     List<String> all = new ArrayList<>(sans());
     all.addAll(missing);
-    put(mapping(root, "apiServer"), "certSANs", sequence(all));
+    put(SANS, all);
   }
 
   /// Whether `apiServer.certSANs` has none of these.
@@ -132,61 +112,43 @@ final class ClusterConfiguration {
     }
     Set<String> dropped = names.stream().map(Certificates::canonical).collect(Collectors.toSet());
     put(
-        child(root, "apiServer").map(MappingNode.class::cast).orElseThrow(),
-        "certSANs",
-        sequence(
-            sans().stream()
-                .filter(name -> !dropped.contains(Certificates.canonical(name)))
-                .toList()));
+        SANS,
+        sans().stream().filter(name -> !dropped.contains(Certificates.canonical(name))).toList());
   }
 
   boolean hasEndpoint(String endpoint) {
-    return child(root, "controlPlaneEndpoint")
-        .filter(node -> node instanceof ScalarNode scalar && scalar.getValue().equals(endpoint))
-        .isPresent();
+    return yaml.get("controlPlaneEndpoint").asText().equals(endpoint);
   }
 
   void setEndpoint(String endpoint) {
     if (!hasEndpoint(endpoint)) {
-      put(root, "controlPlaneEndpoint", scalar(endpoint));
+      put("controlPlaneEndpoint", endpoint);
     }
   }
 
   void setVersion(String version) {
-    put(root, "kubernetesVersion", scalar(version));
+    put("kubernetesVersion", version);
   }
 
   /// Sets `etcd.local.imageTag`.
   void setEtcdTag(String tag) {
-    put(mapping(mapping(root, "etcd"), "local"), "imageTag", scalar(tag));
+    put("etcd/local/imageTag", tag);
   }
 
   /// Sets `dns.imageTag` where there is one.
   ///
   /// @return whether there is one
   boolean followDnsTag(String tag) {
-    boolean there = child(root, "dns").flatMap(dns -> child(dns, "imageTag")).isPresent();
+    boolean there = yaml.get("dns").has("imageTag");
     if (there) {
-      put(mapping(root, "dns"), "imageTag", scalar(tag));
+      put("dns/imageTag", tag);
     }
     return there;
   }
 
-  /// An empty one is added where there is none.
-  private static MappingNode mapping(MappingNode parent, String key) {
-    return child(parent, key)
-        .filter(MappingNode.class::isInstance)
-        .map(MappingNode.class::cast)
-        .orElseGet(() -> {
-          MappingNode empty = new MappingNode(Tag.MAP, new ArrayList<>(), FlowStyle.BLOCK);
-          put(parent, key, empty);
-          return empty;
-        });
-  }
-
   /// For a phase of kubeadm that shall write elsewhere.
   void setCertificatesDir(String folder) {
-    put(root, "certificatesDir", scalar(folder));
+    put("certificatesDir", folder);
   }
 
   private List<String> missingSans(Collection<String> names) {
@@ -198,68 +160,22 @@ final class ClusterConfiguration {
   }
 
   private List<String> sans() {
-    return items(List.of("apiServer", "certSANs"));
+    return items(SANS);
   }
 
-  private List<String> items(List<String> path) {
-    Optional<Node> node = Optional.of(root);
-    for (String key : path) {
-      node = node.flatMap(parent -> child(parent, key));
-    }
-    List<String> items = new ArrayList<>();
-    if (node.isPresent() && node.get() instanceof SequenceNode sequence) {
-      for (Node item : sequence.getValue()) {
-        if (item instanceof ScalarNode scalar) {
-          items.add(scalar.getValue());
-        }
-      }
-    }
-    return items;
+  private List<String> items(String path) {
+    return yaml.get(path).valueStream().map(JsonNode::asText).toList();
   }
 
-  private static Optional<Node> child(Node parent, String key) {
-    if (parent instanceof MappingNode mapping) {
-      for (NodeTuple entry : mapping.getValue()) {
-        if (isKey(entry, key)) {
-          return Optional.of(entry.getValueNode());
-        }
-      }
-    }
-    return Optional.empty();
+  private void put(String path, String value) {
+    yaml.set(path, TextNode.valueOf(value));
   }
 
-  private static void put(MappingNode parent, String key, Node value) {
-    List<NodeTuple> entries = parent.getValue();
-    for (int i = 0; i < entries.size(); i++) {
-      if (isKey(entries.get(i), key)) {
-        entries.set(i, new NodeTuple(entries.get(i).getKeyNode(), value));
-        return;
-      }
-    }
-    // An empty mapping is written {}; with something in it, it is written as the others are.
-    parent.setFlowStyle(FlowStyle.BLOCK);
-    entries.add(new NodeTuple(scalar(key), value));
-  }
-
-  private static boolean isKey(NodeTuple entry, String key) {
-    return entry.getKeyNode() instanceof ScalarNode name && name.getValue().equals(key);
-  }
-
-  private static SequenceNode sequence(List<String> items) {
-    List<Node> nodes = new ArrayList<>();
-    items.forEach(item -> nodes.add(scalar(item)));
-    return new SequenceNode(Tag.SEQ, nodes, FlowStyle.BLOCK);
-  }
-
-  private static ScalarNode scalar(String text) {
-    return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.PLAIN);
-  }
-
-  private static Yaml yaml() {
-    DumperOptions options = new DumperOptions();
-    options.setDefaultFlowStyle(FlowStyle.BLOCK);
-    options.setWidth(4096);
-    options.setSplitLines(false);
-    return new Yaml(new SafeConstructor(new LoaderOptions()), new Representer(options), options);
+  private void put(String path, List<String> items) {
+    yaml.set(
+        path,
+        JsonNodeFactory.instance
+            .arrayNode()
+            .addAll(items.stream().map(TextNode::valueOf).toList()));
   }
 }

@@ -18,16 +18,10 @@ public record MemberReload(Host host, EtcdApi etcd) {
   /// @param servers throws unless all API servers are ready
   /// @return whether the API server on its host was restarted with it
   public boolean restart(Consumer<Work.Progress> servers, Work.Progress progress) {
-    String name = EtcdPeerList.read(host).value("ETCD_NAME").orElse("");
+    EtcdMember member = member();
+    String name = member.name();
+    String id = member.id();
     Next next = Next.kubegraft("status").thenApply();
-    String id =
-        etcd.state().members().stream()
-            .filter(member -> member.name().equals(name))
-            .findFirst()
-            .orElseThrow(() ->
-                new StepException(
-                    Code.NOT_WELL, host.name() + ": etcd has no member " + name, next))
-            .id();
     MemberRestart restart = new MemberRestart(etcd, id, name, servers);
     restart.prepare(_ -> Optional.empty(), progress);
     String version = restart.own(etcd.state()).map(EtcdMember::version).orElse("");
@@ -57,5 +51,18 @@ public record MemberReload(Host host, EtcdApi etcd) {
             new MemberRestart(etcd, id, "member " + id, servers)
                 .prepare(_ -> Optional.empty(), progress),
         () -> servers.accept(progress));
+  }
+
+  /// The member that runs on this host.
+  public EtcdMember member() {
+    String name = EtcdPeerList.read(host).value("ETCD_NAME").orElse("");
+    return etcd.state().members().stream()
+        .filter(member -> member.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new StepException(
+                Code.NOT_WELL,
+                host.name() + ": etcd has no member " + name,
+                Next.kubegraft("status").thenApply()));
   }
 }

@@ -132,6 +132,16 @@ public record StaticPod(Host host, String name) {
     }
   }
 
+  /// Replaces the manifest with the same short gap, for a caller that verifies and rolls back by
+  /// itself.
+  ///
+  /// @return whether the old server has stopped
+  public boolean handOver(String text, int port, Duration limit) {
+    PodProcesses processes = new PodProcesses(host, name, port);
+    return new PodHandover(manifest(Code.NODE_FILE), processes, limit)
+        .to(text, processes.listening());
+  }
+
   /// The same for a pod that another one on this host can't do without: that one is kept down
   /// meanwhile, so that its clients go elsewhere. Whether it may go back is for the caller to
   /// judge.

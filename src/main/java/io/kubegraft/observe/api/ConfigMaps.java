@@ -154,7 +154,7 @@ public final class ConfigMaps {
     }
   }
 
-  private void changeText(String namespace, String name, String key, UnaryOperator<String> change) {
+  public void changeText(String namespace, String name, String key, UnaryOperator<String> change) {
     writes.to(
         "ConfigMap " + namespace + "/" + name,
         Next.kubectl(

@@ -258,6 +258,15 @@ public final class KubeApi implements AutoCloseable {
     return client.namespaces().withName("kube-system").require().getMetadata().getUid();
   }
 
+  public SettingsApi settingsApi() {
+    return new SettingsApi(
+        client,
+        once,
+        trying(0, Math.toIntExact(TimeLimits.stretched(Duration.ofSeconds(5)).toMillis())),
+        writes,
+        patches);
+  }
+
   public Reboots reboots() {
     return new Reboots(client, once, writes);
   }

@@ -100,6 +100,15 @@ public final class Nodes {
   ///
   /// @param taint `key:Effect` or `key=value:Effect`
   public void taint(String node, String taint) {
+    putTaint(node, taint, false);
+  }
+
+  /// The same, but it replaces the value of one that is there.
+  public void retaint(String node, String taint) {
+    putTaint(node, taint, true);
+  }
+
+  private void putTaint(String node, String taint, boolean replace) {
     String[] parts = taint.split("[=:]");
     Taint wanted =
         new Taint(parts[parts.length - 1], parts[0], null, parts.length > 2 ? parts[1] : null);
@@ -108,10 +117,13 @@ public final class Nodes {
         () -> {
           var found = once.nodes().withName(node).require();
           List<Taint> taints = found.getSpec().getTaints();
-          if (taints.stream()
-              .noneMatch(it ->
-                  wanted.getKey().equals(it.getKey())
-                      && wanted.getEffect().equals(it.getEffect()))) {
+          List<Taint> others =
+              taints.stream()
+                  .filter(it ->
+                      !wanted.getKey().equals(it.getKey())
+                          || !wanted.getEffect().equals(it.getEffect()))
+                  .toList();
+          if (replace || others.size() == taints.size()) {
             // The resourceVersion makes the patch fail if a controller has changed the list.
             patches.merge(
                 once.nodes().withName(node),
@@ -119,20 +131,25 @@ public final class Nodes {
                     "metadata", Map.of("resourceVersion", found.getMetadata().getResourceVersion()),
                     "spec",
                         Map.of(
-                            "taints", Stream.concat(taints.stream(), Stream.of(wanted)).toList())));
+                            "taints", Stream.concat(others.stream(), Stream.of(wanted)).toList())));
           }
         });
   }
 
-  /// Takes every taint with this key off a node. Taints are one list, which controllers write as
-  /// well: it is replaced only as long as it is the one that was read.
+  /// Takes every taint with this `key` or `key:Effect` off a node. Taints are one list, which
+  /// controllers write as well: it is replaced only as long as it is the one that was read.
   public void untaint(String node, String key) {
     changing(
         node,
         () -> {
           var found = once.nodes().withName(node).get();
           List<Taint> taints = found == null ? List.of() : found.getSpec().getTaints();
-          List<Taint> rest = taints.stream().filter(taint -> !key.equals(taint.getKey())).toList();
+          List<Taint> rest =
+              taints.stream()
+                  .filter(taint ->
+                      !key.equals(taint.getKey())
+                          && !key.equals(taint.getKey() + ":" + taint.getEffect()))
+                  .toList();
           if (rest.size() < taints.size()) {
             patches.replace(once.nodes().withName(node), "/spec/taints", taints, rest);
           }

@@ -4,6 +4,7 @@ import io.kubegraft.cluster.controlplane.Component;
 import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
@@ -49,6 +50,9 @@ public final class SecondManifests {
     }
     if (step.action() instanceof CompanionAction.Member member && member.inPod()) {
       return List.of("etcd");
+    }
+    if (step.action() instanceof Reconfigure change) {
+      return change.restarts().filter(_ -> change.subject().isServer()).stream().toList();
     }
     if (step.action() instanceof RemovalAction.LeaveAddress leave) {
       return leave.parts();

@@ -78,7 +78,11 @@ public record CreateInput(Blueprint blueprint, List<UnsupportedVariable> unsuppo
               "these variables ask for something that kubegraft does not set up, and are ignored:",
               unsupported.stream().map(it -> it.name() + "   # " + it.origin()).toList()));
     }
-    List<String> varying = blueprint.settings().varying().stream().map(Setting::variable).toList();
+    List<String> varying =
+        blueprint.settings().varying().stream()
+            .filter(it -> !it.isPerNode())
+            .map(Setting::variable)
+            .toList();
     if (!varying.isEmpty()) {
       notes.add(
           new Note(

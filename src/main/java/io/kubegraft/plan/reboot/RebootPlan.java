@@ -33,7 +33,6 @@ import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -197,10 +196,13 @@ public final class RebootPlan {
             refusals.add(
                 new Refusal(
                     Code.REBOOT,
-                    "the upgrade of node " + node.name() + " is not finished",
-                    Next.kubegraft(
-                        "upgrade --to "
-                            + Shell.word(node.labels().getOrDefault(TurnAction.LABEL, ""))))));
+                    (TurnAction.RECONFIGURE.equals(node.labels().get(TurnAction.LABEL))
+                            ? "the reconfiguration"
+                            : "the upgrade")
+                        + " of node "
+                        + node.name()
+                        + " is not finished",
+                    TurnAction.finishing(node.labels().getOrDefault(TurnAction.LABEL, "")))));
     return refusals;
   }
 

@@ -1,6 +1,7 @@
 package io.kubegraft.plan.role;
 
 import io.kubegraft.inventory.HostSpec;
+import io.kubegraft.inventory.Setting;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.MachineFlags;
 import io.kubegraft.plan.step.Many;
@@ -48,7 +49,14 @@ public final class OtherSettings {
     Map<String, Set<String>> hosts = new TreeMap<>();
     for (Graft graft : grafts) {
       List<String> differences = new ArrayList<>();
-      graft.node().ifPresent(node -> differences.addAll(ofNode(graft.host(), node.donor())));
+      graft
+          .node()
+          .ifPresent(node ->
+              differences.addAll(
+                  between(
+                      graft.host(),
+                      node.donor(),
+                      name -> !name.startsWith(OF_ETCD) && !getsItsOwn(graft.host(), name))));
       graft.member().ifPresent(it -> differences.addAll(ofMember(graft.host(), it.donor())));
       if (!differences.isEmpty()) {
         hosts
@@ -103,5 +111,10 @@ public final class OtherSettings {
       }
     }
     return differences;
+  }
+
+  private static boolean getsItsOwn(HostSpec newcomer, String variable) {
+    return newcomer.settings().containsKey(variable)
+        && Setting.named(variable).filter(Setting::isPerNode).isPresent();
   }
 }

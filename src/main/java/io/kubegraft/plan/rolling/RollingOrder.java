@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 ///
 /// Upgrades and reboots are already in the waves of {@link Waves}.
 public final class RollingOrder {
-  static final int WAVE = 5;
+  public static final int WAVE = 5;
 
   private RollingOrder() {}
 

@@ -40,6 +40,7 @@ public sealed interface Action
         BackupAction,
         RebootAction,
         StoreAction,
+        Reconfigure,
         StageAction,
         CertificateAction,
         ControlPlaneAction,

@@ -44,6 +44,12 @@ public enum Phase {
   DNS_UPGRADE("CoreDNS to", false),
   NODE_UPGRADE("Kubelets to", true),
   REBOOT("Reboots", true),
+  HOST_SETTINGS("Host and node settings", true),
+
+  KUBELET_SETTINGS("Kubelet settings", true),
+  DRAINED_SETTINGS("Kubelet settings that need a drain", false),
+  SERVER_SETTINGS("Control plane and etcd settings", false),
+  CLUSTER_SETTINGS("Cluster-wide settings", false),
   BACKUP("Backup", false),
   RESTORE_STAGE("Stage the backup on each member", true),
   RESTORE_STOP("Stop the control planes", true),
@@ -99,7 +105,7 @@ public enum Phase {
 
   /// Whether its hosts take turns all the same: each gets all of its steps before the next one.
   public boolean inTurn() {
-    return this == NODE_UPGRADE || this == REBOOT;
+    return this == NODE_UPGRADE || this == REBOOT || this == DRAINED_SETTINGS;
   }
 
   /// Whether only a reset of the whole cluster has it.

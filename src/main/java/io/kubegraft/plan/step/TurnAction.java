@@ -7,6 +7,8 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.problem.Code;
+import io.kubegraft.problem.Next;
+import io.kubegraft.problem.Shell;
 import java.util.List;
 
 /// The steps around a node's turn in an upgrade or a reboot: it is emptied before, and proven
@@ -20,6 +22,17 @@ public sealed interface TurnAction extends Action {
 
   /// The version in the steps of a node that is only rebooted.
   String REBOOT = "reboot";
+
+  /// The same for a node that is only reconfigured.
+  String RECONFIGURE = "reconfigure";
+
+  /// The command that finishes the turn of a node whose label has this value.
+  static Next finishing(String version) {
+    return Next.kubegraft(
+        version.equals(REBOOT) || version.equals(RECONFIGURE)
+            ? version
+            : "upgrade --to " + Shell.word(version));
+  }
 
   /// To which the node goes, such as `v1.36.3`.
   String version();
@@ -44,7 +57,12 @@ public sealed interface TurnAction extends Action {
 
     @Override
     public String inWords() {
-      return "cordon the node until it is " + (version.equals(REBOOT) ? "back" : "upgraded");
+      return "cordon the node until it is "
+          + switch (version) {
+            case REBOOT -> "back";
+            case RECONFIGURE -> "reconfigured";
+            default -> "upgraded";
+          };
     }
   }
 

@@ -32,6 +32,9 @@ public final class StatusJson {
     api.put("coordinator", cluster.api().coordinator()).put("version", cluster.api().version());
     api.set("ready", Json.health(cluster.api().ready()));
     status.endpointTrouble().ifPresent(trouble -> api.put("endpointTrouble", trouble));
+    if (!status.otherSettings().isEmpty()) {
+      node.set("differingSettings", Json.array(status.otherSettings()));
+    }
     ObjectNode silent = api.putObject("silent");
     new TreeMap<>(cluster.api().silent()).forEach(silent::put);
     ObjectNode etcd = node.putObject("etcd");

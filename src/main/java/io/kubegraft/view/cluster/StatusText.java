@@ -20,6 +20,7 @@ import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.StagedHosts;
 import io.kubegraft.plan.step.Many;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;
 import io.kubegraft.view.text.Columns;
@@ -57,6 +58,7 @@ public final class StatusText {
   ///   not tell
   /// @param endpointTrouble what is wrong with an endpoint that leads to one control plane only
   /// @param diagnoses why nodes are NotReady, as far as their hosts show it
+  /// @param otherSettings inventory variables that differ from the cluster
   public record Status(
       ClusterState cluster,
       Derived derived,
@@ -71,7 +73,8 @@ public final class StatusText {
       List<Rotation> rotations,
       StoreReport store,
       Map<String, Staged> staged,
-      List<NodeDiagnosis> diagnoses) {
+      List<NodeDiagnosis> diagnoses,
+      List<String> otherSettings) {
     /// Where no node was compared with its siblings, and the endpoint is in order.
     public Status(
         ClusterState cluster,
@@ -96,6 +99,7 @@ public final class StatusText {
           List.of(),
           StoreReport.NONE,
           Map.of(),
+          List.of(),
           List.of());
     }
 
@@ -130,7 +134,8 @@ public final class StatusText {
           rotations,
           data,
           waiting,
-          causes);
+          causes,
+          otherSettings);
     }
 
     /// What a run began and has not finished.
@@ -182,6 +187,9 @@ public final class StatusText {
         .forEach(it ->
             page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` resumes it"));
     StagedHosts.inWords(status.staged()).forEach(line -> page.fact("Staged", line));
+    if (!status.otherSettings().isEmpty()) {
+      page.fact("Settings", Reconfigure.hint(status.otherSettings()));
+    }
     silent(cluster.api().silent());
 
     if (!cluster.api().servers().isEmpty()) {

@@ -4,6 +4,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Phase;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.view.text.Names;
 import java.util.ArrayList;
@@ -115,7 +116,10 @@ record PlanParts(Part part, List<Block> blocks, boolean inWaves, boolean rolls) 
   }
 
   private static boolean rolls(List<Step> steps) {
-    List<Step> rolled = steps.stream().filter(it -> it.drains() || it.restartsKubelet()).toList();
+    List<Step> rolled =
+        steps.stream()
+            .filter(it -> it.drains() || it.restartsKubelet() || it.action() instanceof Reconfigure)
+            .toList();
     Set<String> ids = rolled.stream().map(Step::id).collect(Collectors.toSet());
     return rolled.stream().flatMap(it -> it.after().stream()).anyMatch(ids::contains);
   }

@@ -8,6 +8,7 @@ import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.RebootAction;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
@@ -55,7 +56,9 @@ public record PlanSummary(
                 switch (step.action()) {
                   case UpgradeAction upgrade when step.part().phase() != Phase.PREPARE ->
                       Stream.of(upgrade.version());
-                  case TurnAction turn when step.part().phase() != Phase.REBOOT ->
+                  case TurnAction turn
+                      when step.part().phase() != Phase.REBOOT
+                          && step.part().phase() != Phase.DRAINED_SETTINGS ->
                       Stream.of(turn.version());
                   default -> Stream.<String>empty();
                 })
@@ -77,6 +80,11 @@ public record PlanSummary(
                           + " for "
                           + end.version());
               case CreateAction.HandOver last -> Stream.of(last.summary());
+              case Reconfigure change when change.mode() != Reconfigure.Mode.NEW_NODE ->
+                  Stream.of(
+                      (change.change().isEmpty() ? "roll back" : "change")
+                          + " settings on "
+                          + Names.count(plan.changed().size(), "host"));
               case BackupAction.Take _ -> Stream.of("back up the cluster");
               case BackupAction.End _ -> Stream.of("restore the whole cluster from a backup");
               case StoreAction.Compact _ -> Stream.of("defragment etcd");

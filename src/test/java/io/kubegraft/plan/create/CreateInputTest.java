@@ -40,7 +40,6 @@ class CreateInputTest {
           kube_network_plugin: custom_cni | neither custom_cni_manifests
           kube_proxy_remove: true | needs kube-proxy
           loadbalancer_apiserver: {port: 6443} | must have an address
-          containerd_registries_mirrors: [{prefix: ../../cron.d}] | needs a prefix
           etcd_deployment_type: kubeadm | can't be changed later
           kube_vip_enabled: true, kube_vip_address: 10.0.0.50 | must have the address of kube_vip_address
           ipv6_stack: true | can't be changed later

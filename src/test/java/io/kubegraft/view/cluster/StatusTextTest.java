@@ -75,8 +75,12 @@ class StatusTextTest {
                 List.of(Rotation.begun(Rotated.CA, "1").at(Rotation.Stage.READY, List.of())),
                 StoreReport.NONE,
                 Map.of(),
-                List.of())
+                List.of(),
+                List.of("kubelet_max_pods"))
             .with(Map.of());
+
+    assertThat(StatusText.render(status, Look.plain())).contains("Settings:", "kubelet_max_pods");
+    assertThat(StatusJson.render(status)).contains("differingSettings");
 
     assertThat(StatusText.render(status, Look.plain())).containsPattern("Endpoint: +a:6443 points");
     assertThat(StatusJson.render(status))

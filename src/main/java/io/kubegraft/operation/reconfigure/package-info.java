@@ -1,0 +1,5 @@
+/// The survey of `reconfigure`.
+@NullMarked
+package io.kubegraft.operation.reconfigure;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Plans `reconfigure`.
+@NullMarked
+package io.kubegraft.plan.reconfigure;
+
+import org.jspecify.annotations.NullMarked;
