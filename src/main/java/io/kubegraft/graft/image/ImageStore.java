@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ record ImageStore(Host host, String platform) {
   private static final String CTR = "ctr -n k8s.io images ";
 
   private static final Duration TO_UNPACK = Duration.ofHours(1);
+
+  /// ctr's default snapshotter does not work on every file system, and the runtime may use another.
+  private static final Pattern UNUSABLE_SNAPSHOTTER =
+      Pattern.compile(
+          "snapshotter not loaded|failed to (mount|convert whiteout) .*(invalid argument|no such device|not permitted)");
 
   /// Label of the images that kubegraft has pinned.
   private static final String PINNED = "io.kubegraft.pinned";
@@ -116,11 +122,9 @@ record ImageStore(Host host, String platform) {
                 .arguments(digests)
                 .then(SteadyWrites.during("unpack \"$@\"")),
             TO_UNPACK);
-    if (output.stderr().contains("no space left")) {
+    if (!output.ok() && !UNUSABLE_SNAPSHOTTER.matcher(output.stderr()).find()) {
       throw output.failure(host.name());
     }
-    // ctr's default snapshotter does not work on every file system, and the runtime may use
-    // another.
     return output.ok()
         ? ""
         : "; containerd will unpack them on first use: " + Reason.of(output.failure(host.name()));

@@ -54,9 +54,12 @@ public final class ReleaseSending implements Work {
 
   @Override
   public boolean check() {
-    return programs.missing().isEmpty()
-        && missingImages().isEmpty()
-        && (imageNames().isEmpty() || ImageStore.packed(imageNames(), images.images()).isEmpty())
+    if (!programs.missing().isEmpty()) {
+      return false;
+    }
+    Map<String, StoredImage> stored = storedImages();
+    return missingImages(stored).isEmpty()
+        && ImageStore.packed(imageNames(), stored).isEmpty()
         && unpinned().isEmpty();
   }
 
@@ -64,12 +67,12 @@ public final class ReleaseSending implements Work {
     return !pins ? List.of() : images.unpinned(ImageStore.toPin(imageNames()));
   }
 
-  private List<ReleasedFile> missingImages() {
+  private Map<String, StoredImage> storedImages() {
     // A host that only runs etcd has no containerd to ask.
-    if (imageNames().isEmpty()) {
-      return List.of();
-    }
-    Map<String, StoredImage> there = images.images();
+    return imageNames().isEmpty() ? Map.of() : images.images();
+  }
+
+  private List<ReleasedFile> missingImages(Map<String, StoredImage> there) {
     return action.files().stream()
         .filter(file ->
             file.image()
@@ -82,7 +85,7 @@ public final class ReleaseSending implements Work {
   @Override
   public String act(Progress progress) {
     List<ReleasedFile> absent = programs.missing();
-    List<ReleasedFile> unknown = missingImages();
+    List<ReleasedFile> unknown = missingImages(storedImages());
     long total =
         absent.stream().mapToLong(ReleasedFile::bytes).sum()
             + unknown.stream().mapToLong(ReleasedFile::bytes).sum();
@@ -168,7 +171,8 @@ public final class ReleaseSending implements Work {
   @Override
   public void verify(Progress progress) {
     programs.demandAll();
-    List<String> missing = missingImages().stream().flatMap(file -> file.image().stream()).toList();
+    List<String> missing =
+        missingImages(storedImages()).stream().flatMap(file -> file.image().stream()).toList();
     if (!missing.isEmpty()) {
       throw new StepException(
           Code.IMAGES,

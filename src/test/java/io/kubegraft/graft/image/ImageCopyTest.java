@@ -128,21 +128,32 @@ class ImageCopyTest {
         .containsExactlyInAnyOrder("unpack sha256:of-" + PAUSE, "unpack sha256:of-" + PROXY);
   }
 
-  @Test
-  void aFullDiskFailsTheUnpackingAndTheNextRunResumesIt() {
-    newcomer.file("/var/lib/ctr/unpack-fails", "ctr: no space left on device\n");
-    assertThatThrownBy(() -> done(copy())).hasMessageContaining("no space left");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "no space left on device",
+        "unexpected EOF",
+        "write /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/1: input/output error"
+      })
+  void aFailedUnpackingFailsTheStepAndTheNextRunResumesIt(String error) {
+    newcomer.file("/var/lib/ctr/unpack-fails", "ctr: " + error + "\n");
+    assertThatThrownBy(() -> done(copy())).hasMessageContaining(error);
     newcomer.move("/var/lib/ctr/unpack-fails", "/var/lib/ctr/away");
 
     assertThat(done(copy())).startsWith("0 images, ");
     assertThat(copy().check()).isTrue();
   }
 
-  @Test
-  void aHostWithAnotherSnapshotterUnpacksOnFirstUse() {
-    newcomer.file("/var/lib/ctr/unpack-fails", "ctr: snapshotter not loaded: overlayfs\n");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "snapshotter not loaded: overlayfs",
+        "failed to mount /var/lib/containerd/tmpmounts/1: invalid argument"
+      })
+  void aHostWithAnotherSnapshotterUnpacksOnFirstUse(String error) {
+    newcomer.file("/var/lib/ctr/unpack-fails", "ctr: " + error + "\n");
 
-    assertThat(done(copy())).contains("on first use", "snapshotter not loaded");
+    assertThat(done(copy())).contains("on first use", error);
   }
 
   @Test
