@@ -52,6 +52,16 @@ class LargeBackupTest {
   }
 
   @Test
+  void theSnapshotIsNotComparedWithTheMemberThatDiffers() {
+    Plan plan = plan(member -> member.name().equals("etcd1") ? "odd" : "same", 3);
+
+    assertThat(plan.steps())
+        .singleElement()
+        .asString()
+        .contains("matches the data of etcd2", "10.200.70.12:2379");
+  }
+
+  @Test
   void thePlanSaysIfAHashIsMissing() {
     assertThat(plan(_ -> "same", 2).notes())
         .singleElement()

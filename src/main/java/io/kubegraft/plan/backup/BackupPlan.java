@@ -88,12 +88,13 @@ public final class BackupPlan {
     if (noRoom.isPresent()) {
       return Plan.refused(noRoom.get());
     }
+    StoreHashes hashes = found.hashes().orElse(StoreHashes.UNKNOWN);
     EtcdMember witness =
         up.stream()
             .filter(member -> member.version().equals(source.get().version()))
+            .filter(member -> !hashes.isOdd(member.id(), state.etcd().voters().size()))
             .findFirst()
-            .orElseThrow();
-    StoreHashes hashes = found.hashes().orElse(StoreHashes.UNKNOWN);
+            .orElse(source.get());
     int alike =
         Collections.frequency(hashes.byMember().values(), hashes.byMember().get(source.get().id()));
     if (hashes.differ() && alike < EtcdState.quorum(state.etcd().voters().size())) {
