@@ -1,13 +1,13 @@
 package io.kubegraft.session;
 
 import io.kubegraft.cluster.ClusterState;
-import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.etcd.StoreHashes;
 import io.kubegraft.cluster.etcd.StoreReport;
 import io.kubegraft.cluster.etcd.StoreSize;
 import io.kubegraft.cluster.value.HostAnswers;
 import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.etcd.StoreComparison;
 import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.plan.role.EtcdHosts;
 import java.util.List;
@@ -22,20 +22,20 @@ public final class StoreSurvey {
 
   /// @param deep whether members are compared, and their hosts looked at
   public static StoreReport of(Session session, ClusterState state, boolean deep) {
-    return of(session, state, deep, EtcdStore::hashes);
+    return of(session, state, deep, (comparison, sizes) -> comparison.hashes(state.etcd(), sizes));
   }
 
   /// Deleting a member's data needs a current comparison, even if that blocks each member for a
   /// while.
   public static StoreReport forRebuild(Session session, ClusterState state) {
-    return of(session, state, true, EtcdStore::hashesOnDemand);
+    return of(session, state, true, (comparison, _) -> comparison.hashesOnDemand(state.etcd()));
   }
 
   private static StoreReport of(
       Session session,
       ClusterState state,
       boolean deep,
-      BiFunction<EtcdStore, EtcdState, StoreHashes> hashes) {
+      BiFunction<StoreComparison, Map<String, StoreSize>, StoreHashes> hashes) {
     EtcdStore store = new EtcdStore(session.cluster().etcd());
     Map<String, StoreSize> sizes = store.sizes(state.etcd());
     Map<String, MemberData> onHosts = new TreeMap<>();
@@ -51,7 +51,7 @@ public final class StoreSurvey {
             ? store.kinds(state.etcd())
             : List.of(),
         deep && state.etcd().voters().size() > 1
-            ? Optional.of(hashes.apply(store, state.etcd()))
+            ? Optional.of(hashes.apply(new StoreComparison(store.etcd()), sizes))
             : Optional.empty(),
         onHosts);
   }

@@ -10,7 +10,7 @@ import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.call.EtcdCallException;
 import io.kubegraft.observe.etcd.EtcdApi;
-import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.etcd.StoreComparison;
 import io.kubegraft.plan.etcd.QuorumRule;
 import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.step.Step;
@@ -133,7 +133,7 @@ public record MemberRebuild(Host host, EtcdApi etcd) {
         progress,
         () -> {
           EtcdState now = etcd.state();
-          StoreHashes hashes = new EtcdStore(etcd).hashesOnDemand(now);
+          StoreHashes hashes = new StoreComparison(etcd).hashesOnDemand(now);
           return now.health().isHealthy()
                   && (!comparable
                       || (!hashes.differ() && hashes.byMember().size() == now.members().size()))

@@ -6,23 +6,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.cluster.backup.StoredKeys;
 import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.cluster.etcd.EtcdState;
-import io.kubegraft.cluster.etcd.StoreHashes;
 import io.kubegraft.cluster.etcd.StoreReport;
 import io.kubegraft.cluster.etcd.StoreSize;
 import io.kubegraft.observe.call.Calls;
 import io.kubegraft.observe.call.EtcdCallException;
-import io.kubegraft.time.Clock;
-import io.kubegraft.time.Deadline;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,17 +25,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Asks the members of etcd how much they store, of what, and whether it is the same. Who does not
-/// answer is left out.
+/// Asks the members of etcd how much they store, and of what. A member that does not respond is
+/// left out.
 public record EtcdStore(EtcdApi etcd) {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration READING = Duration.ofMinutes(2);
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration TO_COMPACT = Duration.ofMinutes(1);
-
-  /// Metrics show a compaction's revision before they count it as started, so they must stay the
-  /// same this long.
-  private static final Duration SETTLED = Duration.ofSeconds(2);
 
   /// Of each kind so many keys are listed at most, and so many of their values weighed.
   private static final int PAGE = 500;
@@ -50,7 +39,6 @@ public record EtcdStore(EtcdApi etcd) {
   private static final int WEIGHED = 24;
   private static final int MOST_KINDS = 2000;
   private static final int SHOWN = 5;
-  private static final int TRIES = 3;
 
   /// By member ID.
   public Map<String, StoreSize> sizes(EtcdState state) {
@@ -68,7 +56,7 @@ public record EtcdStore(EtcdApi etcd) {
         });
   }
 
-  private JsonNode status(EtcdMember member) {
+  JsonNode status(EtcdMember member) {
     return etcd.call(EtcdApi.door(member), EtcdApi.STATUS, "{}", LIMIT);
   }
 
@@ -77,140 +65,6 @@ public record EtcdStore(EtcdApi etcd) {
     Matcher value =
         Pattern.compile("(?m)^" + name + " (\\d+(\\.\\d+)?(e\\+\\d+)?)$").matcher(metrics);
     return value.find() ? (long) Double.parseDouble(value.group(1)) : 0;
-  }
-
-  /// Compares the members, and avoids hashing a large store on demand.
-  public StoreHashes hashes(EtcdState state) {
-    return hashesIfLarge(state).orElseGet(() -> hashesOnDemand(state));
-  }
-
-  /// The hashes of the last compaction, from the members that have one. Empty for a store within
-  /// {@link StoreHashes#ON_DEMAND_LIMIT}.
-  public Optional<StoreHashes> hashesIfLarge(EtcdState state) {
-    if (each(state, this::status).values().stream()
-        .allMatch(it -> it.path("dbSizeInUse").asLong() <= StoreHashes.ON_DEMAND_LIMIT)) {
-      return Optional.empty();
-    }
-    if (hasMixedVersions(state) || state.voters().size() < 2) {
-      return Optional.of(StoreHashes.UNKNOWN);
-    }
-    Map<String, LastCompaction> last = settledCompactions(state);
-    long revision = last.values().stream().mapToLong(LastCompaction::revision).max().orElse(0);
-    List<EtcdMember> hashed =
-        state.voters().stream()
-            .filter(member ->
-                Optional.ofNullable(last.get(member.id()))
-                    .filter(it -> it.revision() == revision && it.hasHash(member.version()))
-                    .isPresent())
-            .toList();
-    return Optional.of(
-        hashesAt(revision, hashed)
-            .filter(it -> it.byMember().size() > 1)
-            .orElseGet(() -> byRevision(state)));
-  }
-
-  /// Empty if compactions keep running.
-  private Map<String, LastCompaction> settledCompactions(EtcdState state) {
-    Deadline end = Deadline.in(TO_COMPACT);
-    Map<String, LastCompaction> before = Map.of();
-    while (!end.passed()) {
-      Map<String, LastCompaction> now =
-          each(state, member -> LastCompaction.of(etcd.metrics(member)));
-      if (now.equals(before) && now.values().stream().noneMatch(LastCompaction::isRunning)) {
-        return now;
-      }
-      before = now;
-      try {
-        Clock.SYSTEM.sleep(SETTLED);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        break;
-      }
-    }
-    return Map.of();
-  }
-
-  /// Up to the latest revision, whatever the size. Each member is blocked while it hashes.
-  public StoreHashes hashesOnDemand(EtcdState state) {
-    if (hasMixedVersions(state)) {
-      return StoreHashes.UNKNOWN;
-    }
-    for (int i = 0; i < TRIES; i++) {
-      Map<String, Long> revisions =
-          each(state, member -> status(member).at("/header/revision").asLong());
-      Optional<StoreHashes> hashes =
-          hashesAt(
-              revisions.values().stream().min(Long::compare).orElse(0L),
-              state.voters().stream()
-                  .filter(member -> revisions.containsKey(member.id()))
-                  .toList());
-      if (hashes.isPresent()) {
-        return hashes.get();
-      }
-    }
-    return byRevision(state);
-  }
-
-  /// Hashes are alike only for the same revision, the same compaction, and the same version of
-  /// etcd.
-  private static boolean hasMixedVersions(EtcdState state) {
-    return state.voters().stream()
-            .filter(EtcdMember::answers)
-            .map(EtcdMember::version)
-            .distinct()
-            .count()
-        > 1;
-  }
-
-  /// Asks one member at a time, so that the others keep serving.
-  private Optional<StoreHashes> hashesAt(long revision, List<EtcdMember> members) {
-    Map<String, String> hashes = new TreeMap<>();
-    Set<Long> compactions = new HashSet<>();
-    try {
-      for (EtcdMember member : members) {
-        JsonNode said =
-            etcd.call(
-                EtcdApi.door(member),
-                "/v3/maintenance/hashkv",
-                JSON.createObjectNode().put("revision", revision).toString(),
-                READING);
-        hashes.put(member.id(), said.path("hash").asText("0"));
-        compactions.add(said.path("compact_revision").asLong());
-      }
-    } catch (EtcdCallException e) {
-      log(e);
-      return Optional.empty();
-    }
-    return Optional.of(new StoreHashes(revision, hashes)).filter(_ -> compactions.size() == 1);
-  }
-
-  /// A member that has missed much has no revision in common with the others. At the same entry of
-  /// the log, all must be at about the same revision: an entry makes one at most.
-  private StoreHashes byRevision(EtcdState state) {
-    Map<String, JsonNode> said = each(state, this::status);
-    JsonNode middle =
-        said.values().stream()
-            .sorted(Comparator.comparingLong(it -> it.at("/header/revision").asLong()))
-            .skip(said.size() / 2)
-            .findFirst()
-            .orElse(JSON.missingNode());
-    long revision = middle.at("/header/revision").asLong();
-    StoreHashes hashes =
-        new StoreHashes(
-            revision,
-            said.entrySet().stream()
-                .collect(
-                    Collectors.toMap(
-                        Map.Entry::getKey,
-                        it ->
-                            Math.abs(it.getValue().at("/header/revision").asLong() - revision)
-                                    > Math.abs(
-                                            it.getValue().path("raftAppliedIndex").asLong()
-                                                - middle.path("raftAppliedIndex").asLong())
-                                        + PAGE
-                                ? it.getKey()
-                                : "")));
-    return hashes.differ() ? hashes : StoreHashes.UNKNOWN;
   }
 
   /// The largest kinds of objects; none if etcd does not tell.
@@ -305,7 +159,7 @@ public record EtcdStore(EtcdApi etcd) {
         .toList();
   }
 
-  private static <T> Map<String, T> each(EtcdState state, Function<EtcdMember, T> question) {
+  static <T> Map<String, T> each(EtcdState state, Function<EtcdMember, T> question) {
     Map<String, T> answers = new TreeMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       state.voters().stream()
@@ -324,7 +178,7 @@ public record EtcdStore(EtcdApi etcd) {
     return answers;
   }
 
-  private static void log(EtcdCallException e) {
+  static void log(EtcdCallException e) {
     System.getLogger(EtcdStore.class.getName())
         .log(System.Logger.Level.INFO, "{0}", e.getMessage());
   }

@@ -6,6 +6,7 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.etcd.StoreSize;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.etcd.StoreComparison;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.backup.BackupPlan;
@@ -14,6 +15,7 @@ import io.kubegraft.session.Confirmation;
 import io.kubegraft.session.Session;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -25,7 +27,7 @@ public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> ke
   @Override
   public BackupPlan.Found survey(Session session) {
     ClusterState state = session.cluster().read();
-    EtcdStore store = new EtcdStore(session.cluster().etcd());
+    Map<String, StoreSize> sizes = new EtcdStore(session.cluster().etcd()).sizes(state.etcd());
     return new BackupPlan.Found(
         state,
         session.cluster().api().clusterId(),
@@ -36,8 +38,8 @@ public record BackUp(Path folder, Optional<Integer> keep, Supplier<BackupKey> ke
                 host -> host.must("true", Duration.ofSeconds(30)))
             .unread(),
         BackupFolder.room(folder),
-        store.sizes(state.etcd()).values().stream().anyMatch(StoreSize::nearsQuota),
-        store.hashesIfLarge(state.etcd()));
+        sizes.values().stream().anyMatch(StoreSize::nearsQuota),
+        new StoreComparison(session.cluster().etcd()).hashesIfLarge(state.etcd(), sizes));
   }
 
   /// Nobody is asked in between, and nothing in the cluster is changed.

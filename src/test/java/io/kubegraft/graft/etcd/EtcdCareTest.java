@@ -12,6 +12,7 @@ import io.kubegraft.cluster.etcd.MemberData;
 import io.kubegraft.cluster.etcd.StoreHashes;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.etcd.EtcdStore;
+import io.kubegraft.observe.etcd.StoreComparison;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.observe.host.MemberDataProbe;
 import io.kubegraft.plan.step.BackupAction;
@@ -68,13 +69,49 @@ class EtcdCareTest {
     backUp("20260101T000000Z");
     String hashes = hashCount();
     assertThat(hashes).as("a small one is").doesNotEndWith(" 0");
+    makeStoreLarge();
+
+    assertThat(backUp("20260102T000000Z")).exists();
+    StoreComparison comparison = new StoreComparison(hosts.api());
+    assertThat(comparison.hashes(hosts.state(), new EtcdStore(hosts.api()).sizes(hosts.state())))
+        .isEqualTo(StoreHashes.UNKNOWN);
+    assertThat(comparison.hashes(hosts.state(), Map.of()))
+        .as("when its size could not be read")
+        .isEqualTo(StoreHashes.UNKNOWN);
+    assertThat(hashCount()).isEqualTo(hashes);
+  }
+
+  @Test
+  void aLargeSnapshotThatLacksAKeyIsRejected() throws IOException {
+    hosts.etcdctl(1, "put /registry/namespaces/shoq open");
+    makeStoreLarge();
+    corruptSnapshots("s/shoq/shop/g");
+
+    assertThatThrownBy(() -> backUp("20260101T000000Z"))
+        .hasMessageContainingAll("the restored snapshot has 51 keys", "has 52");
+    assertThat(backups).isEmptyDirectory();
+  }
+
+  private void makeStoreLarge() {
     host.must(
         "set -ea; . /etc/etcd.env; for i in $(seq 50); do head -c 1400000 /dev/zero | ETCDCTL_API=3 etcdctl put /registry/bricks/$i; done",
         Duration.ofMinutes(2));
+  }
 
-    assertThat(backUp("20260102T000000Z")).exists();
-    assertThat(new EtcdStore(hosts.api()).hashes(hosts.state())).isEqualTo(StoreHashes.UNKNOWN);
-    assertThat(hashCount()).isEqualTo(hashes);
+  /// Edits every later snapshot with `sed`, and gives it a valid checksum.
+  private void corruptSnapshots(String edit) throws IOException {
+    sh("rm /usr/local/bin/etcdctl");
+    RealEtcdHosts.program(
+        host,
+        "etcdctl",
+        """
+        #!/bin/sh
+        /usr/bin/etcdctl "$@" || exit
+        [ "$1 $2" = 'snapshot save' ] || exit 0
+        head -c -32 "$3" | sed %s >"$3.x"
+        openssl dgst -sha256 -binary "$3.x" | cat "$3.x" - >"$3"
+        """
+            .formatted(edit));
   }
 
   private String hashCount() {
@@ -162,17 +199,7 @@ class EtcdCareTest {
   void aSnapshotWithOtherDataThanTheLiveStoreDoesNotCountAndDeletesNothing() throws Exception {
     Path good = backUp("20260101T000000Z");
     // It is whole, and of the same revision, but one value differs.
-    sh("rm /usr/local/bin/etcdctl");
-    RealEtcdHosts.program(
-        host,
-        "etcdctl",
-        """
-        #!/bin/sh
-        /usr/bin/etcdctl "$@" || exit
-        [ "$1 $2" = 'snapshot save' ] || exit 0
-        head -c -32 "$3" | sed s/open/shut/g >"$3.x"
-        openssl dgst -sha256 -binary "$3.x" | cat "$3.x" - >"$3"
-        """);
+    corruptSnapshots("s/open/shut/g");
     assertThatThrownBy(() -> backUp("20260102T000000Z"))
         .hasMessageContaining("and the live member at");
     try (Stream<Path> files = Files.list(backups)) {
