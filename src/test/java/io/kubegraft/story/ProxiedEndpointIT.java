@@ -50,7 +50,7 @@ class ProxiedEndpointIT {
     LocalProgram.Ended refused = kubegraft.run(endpoint);
 
     assertThat(refused.oneLine())
-        .contains("kube-proxy on k8s-node1", "kubelet on k8s-node4", "on k8s-node5 cloud-init");
+        .contains("kube-proxy on k8s-node1", "kubelet on k8s-node4", "on k8s-node5, cloud-init");
     lab.must("k8s-node4", "sed -i '/^NO_PROXY/s/$/,%s/' /etc/default/kubelet".formatted(NAME));
     for (String advice : List.of("set env", "rollout status", "restart kubelet", TEMPLATE)) {
       lab.shell(refused.advice(advice));
