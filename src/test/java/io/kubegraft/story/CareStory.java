@@ -24,7 +24,7 @@ abstract class CareStory {
       "$(ls /etc/etcd.env /etc/kubernetes/manifests/etcd.yaml 2>/dev/null)";
 
   /// Functions for either kind of etcd.
-  private static final String ETCD =
+  static final String ETCD =
       """
       set -e
       if [ -e /etc/etcd.env ]; then
@@ -62,7 +62,7 @@ abstract class CareStory {
     return Kubegraft.onSixHosts(inventory(lab, "k8s-node4", "k8s-node5", "k8s-node6"), words);
   }
 
-  private static LocalProgram.Ended run(Lab lab, String... words) {
+  static LocalProgram.Ended run(Lab lab, String... words) {
     return kubegraft(lab, here).start(command(lab, words)).await(Duration.ofMinutes(20));
   }
 

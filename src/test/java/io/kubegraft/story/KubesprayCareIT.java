@@ -3,13 +3,16 @@ package io.kubegraft.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The story of care with etcd as a service.
-@Story(minutes = 12, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
+@Story(
+    minutes = 12,
+    covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/|StoreComparison|LastCompaction")
 class KubesprayCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {
@@ -51,6 +54,49 @@ class KubesprayCareIT extends CareStory {
     lab.must(
         "k8s-node3",
         "f=/var/lib/etcd/member/snap/db; for at in $(grep -abo RIGHT-VALUE $f | cut -d : -f 1); do printf WRONG | dd of=$f bs=1 seek=$at conv=notrunc; done");
+    assertFoundInALargeStore(lab);
     rebuild(lab, "k8s-node3", "", "its data differs", false);
+  }
+
+  /// Leaves the store small.
+  private static void assertFoundInALargeStore(Lab lab) {
+    compactAfter(lab, "ctl put /bricks/0 x");
+    compactAfter(
+        lab,
+        "for i in $(seq 70); do head -c 1000000 /dev/zero | ctl --command-timeout 30s put /bricks/$i; done");
+    List<String> hashedOnDemand = metric(lab, "etcd_mvcc_hash_rev_duration_seconds_count");
+
+    assertThat(run(lab, "backup", "--into", here.toString()).oneLine())
+        .contains("no quorum agrees with", "kubegraft status --deep");
+    assertThat(run(lab, "status", "--deep").oneLine())
+        .contains("its data differs", "kubegraft replace k8s-node3 k8s-node3");
+
+    assertThat(metric(lab, "etcd_mvcc_hash_rev_duration_seconds_count")).isEqualTo(hashedOnDemand);
+    compactAfter(lab, "ctl del --prefix /bricks/");
+  }
+
+  private static void compactAfter(Lab lab, String writes) {
+    lab.must(
+        "k8s-node1",
+        ETCD
+            + writes
+            + "; ctl --command-timeout 60s compact --physical $(ctl put /compacted x -w fields | sed -n 's/^\"Revision\" : //p')");
+    Lab.until(
+        "every member has compacted",
+        Duration.ofMinutes(1),
+        () ->
+            metric(lab, "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds_count")
+                .equals(
+                    metric(
+                        lab,
+                        "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count")));
+  }
+
+  /// Its value on each member.
+  private static List<String> metric(Lab lab, String name) {
+    String script =
+        ". /etc/etcd.env; curl -fsS --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY $ETCDCTL_ENDPOINTS/metrics | grep -oP '^%s \\K.*'"
+            .formatted(name);
+    return Lab.HOSTS.subList(0, 3).stream().map(host -> lab.must(host, script)).toList();
   }
 }

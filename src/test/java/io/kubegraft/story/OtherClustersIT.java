@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,15 @@ class OtherClustersIT {
         .contains("--max-pods=77 --node-ip=10.200.70.16", "podPidsLimit: 4242");
     assertThat(lab.must("k8s-node6", "cat /etc/kubernetes/kubelet.conf"))
         .contains("server: https://10.200.70.11:6443");
+    String started =
+        lab.must(
+            "k8s-node6",
+            "date -u -d \"$(systemctl show -P ExecMainStartTimestamp kubelet)\" +%FT%TZ");
+    assertThat(Instant.parse(started.strip()))
+        .as("the kubelet that registered the node was not restarted")
+        .isBeforeOrEqualTo(
+            lab.kubectl("get", "node", "k8s-node6", "-ojsonpath={.metadata.creationTimestamp}")
+                .strip());
     LocalProgram.Ended again = kubegraft.run("plan", "--detailed-exitcode", "-i", inventory);
     assertThat(again.exit()).as("%s", again).isZero();
     LocalProgram.Ended status = kubegraft.run("status", "-i", inventory);
