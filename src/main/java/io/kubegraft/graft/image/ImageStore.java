@@ -122,12 +122,23 @@ record ImageStore(Host host, String platform) {
                 .arguments(digests)
                 .then(SteadyWrites.during("unpack \"$@\"")),
             TO_UNPACK);
-    if (!output.ok() && !UNUSABLE_SNAPSHOTTER.matcher(output.stderr()).find()) {
+    if (!output.ok() && !onlySnapshotterErrors(output.stderr())) {
       throw output.failure(host.name());
     }
     return output.ok()
         ? ""
         : "; containerd will unpack them on first use: " + Reason.of(output.failure(host.name()));
+  }
+
+  /// Parallel unpacks share one stderr, where ctr also logs warnings. Each failure is one line,
+  /// from ctr or, if ctr was killed, from xargs.
+  private static boolean onlySnapshotterErrors(String stderr) {
+    List<String> errors =
+        stderr
+            .lines()
+            .filter(line -> line.startsWith("ctr: ") || line.startsWith("xargs: "))
+            .toList();
+    return !errors.isEmpty() && errors.stream().allMatch(UNUSABLE_SNAPSHOTTER.asPredicate());
   }
 
   /// The digests of those that are complete but not unpacked, as after a killed run.

@@ -145,13 +145,24 @@ class ImageCopyTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"ctr: no space left on device", "xargs: ctr: terminated by signal 9"})
+  void anUnusableSnapshotterDoesNotHideAnotherError(String error) {
+    newcomer.file(
+        "/var/lib/ctr/unpack-fails", "ctr: snapshotter not loaded: overlayfs\n" + error + "\n");
+
+    assertThatThrownBy(() -> done(copy())).hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "snapshotter not loaded: overlayfs",
+        "failed to convert whiteout file \"etc/.wh.motd\": operation not permitted",
         "failed to mount /var/lib/containerd/tmpmounts/1: invalid argument"
       })
   void aHostWithAnotherSnapshotterUnpacksOnFirstUse(String error) {
-    newcomer.file("/var/lib/ctr/unpack-fails", "ctr: " + error + "\n");
+    newcomer.file(
+        "/var/lib/ctr/unpack-fails", "WARN[0000] DEPRECATION: mirrors\nctr: " + error + "\n");
 
     assertThat(done(copy())).contains("on first use", error);
   }
