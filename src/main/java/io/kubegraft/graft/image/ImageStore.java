@@ -22,9 +22,11 @@ record ImageStore(Host host, String platform) {
   private static final Duration TO_UNPACK = Duration.ofHours(1);
 
   /// ctr's default snapshotter does not work on every file system, and the runtime may use another.
+  /// Another process, such as a scanner, can also hold its temporary mount for a moment.
   private static final Pattern UNUSABLE_SNAPSHOTTER =
       Pattern.compile(
-          "snapshotter not loaded|failed to (mount|convert whiteout) .*(invalid argument|no such device|not permitted)");
+          "snapshotter not loaded|failed to unmount .*resource busy"
+              + "|failed to (mount|convert whiteout) .*(invalid argument|no such device|not permitted|not supported)");
 
   /// Label of the images that kubegraft has pinned.
   private static final String PINNED = "io.kubegraft.pinned";

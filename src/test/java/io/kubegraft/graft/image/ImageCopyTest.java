@@ -157,10 +157,12 @@ class ImageCopyTest {
   @ValueSource(
       strings = {
         "snapshotter not loaded: overlayfs",
+        "failed to unmount /var/lib/containerd/tmpmounts/1: device or resource busy",
+        "failed to convert whiteout file \"etc/.wh..wh..opq\": operation not supported",
         "failed to convert whiteout file \"etc/.wh.motd\": operation not permitted",
         "failed to mount /var/lib/containerd/tmpmounts/1: invalid argument"
       })
-  void aHostWithAnotherSnapshotterUnpacksOnFirstUse(String error) {
+  void aSnapshotterErrorLeavesUnpackingToTheFirstUse(String error) {
     newcomer.file(
         "/var/lib/ctr/unpack-fails", "WARN[0000] DEPRECATION: mirrors\nctr: " + error + "\n");
 
