@@ -23,9 +23,12 @@ class OlderClusterIT {
   private static final String TIMER = "/etc/systemd/system/k8s-certs-renew.timer";
 
   @TempDir static Path here;
+  @TempDir static Path releases;
 
   @BeforeAll
   static void boot(Lab lab) {
+    // Two of these releases are compiled on first use, which is slow beside a running cluster.
+    Stream.of("1.27", "1.28", "1.29", "1.30").forEach(minor -> lab.release(minor, releases));
     lab.ofEra("1.26", false);
     // Kubespray did not install it then.
     lab.must(Lab.CONTROL_PLANE, "rm /usr/local/bin/etcdutl");
@@ -91,8 +94,6 @@ class OlderClusterIT {
   @Test
   @Order(4)
   void itIsUpgradedThroughFourMinorVersions(Lab lab) {
-    Path releases = here.resolve("releases");
-    Stream.of("1.27", "1.28", "1.29", "1.30").forEach(minor -> lab.release(minor, releases));
     lab.spreadImages();
     // Kubespray v2.22 still wrote this flag, which 1.27 rejects.
     lab.must(
