@@ -57,8 +57,14 @@ final class Lab {
   /// Ended, unless somebody had it up before: then it stays as the last story has left it.
   void leave() {
     if (!wasUp) {
-      LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+      stop();
     }
+  }
+
+  /// Stops the lab until a story uses it again.
+  void stop() {
+    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+    stale = true;
   }
 
   /// kubegraft's state folders in the story that runs.
@@ -236,7 +242,7 @@ final class Lab {
   }
 
   private LocalProgram.Ended boot(List<String> options) {
-    LocalProgram.run(List.of(PROGRAM, "down")).mustBeOk();
+    stop();
     List<String> up = new ArrayList<>(List.of(PROGRAM, "up"));
     up.addAll(options);
     LocalProgram.Ended ended =

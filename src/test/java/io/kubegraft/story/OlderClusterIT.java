@@ -28,6 +28,7 @@ class OlderClusterIT {
   @BeforeAll
   static void boot(Lab lab) {
     // Two of these releases are compiled on first use, which is slow beside a running cluster.
+    lab.stop();
     Stream.of("1.27", "1.28", "1.29", "1.30").forEach(minor -> lab.release(minor, releases));
     lab.ofEra("1.26", false);
     // Kubespray did not install it then.
