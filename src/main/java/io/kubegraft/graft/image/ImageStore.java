@@ -23,7 +23,7 @@ record ImageStore(Host host, String platform) {
 
   /// ctr's default snapshotter does not work on every file system, and the runtime may use another.
   /// Another process, such as a scanner, can also hold its temporary mount for a moment.
-  private static final Pattern UNUSABLE_SNAPSHOTTER =
+  private static final Pattern SNAPSHOTTER_ERROR =
       Pattern.compile(
           "snapshotter not loaded|failed to unmount .*resource busy"
               + "|failed to (mount|convert whiteout) .*(invalid argument|no such device|not permitted|not supported)");
@@ -140,7 +140,7 @@ record ImageStore(Host host, String platform) {
             .lines()
             .filter(line -> line.startsWith("ctr: ") || line.startsWith("xargs: "))
             .toList();
-    return !errors.isEmpty() && errors.stream().allMatch(UNUSABLE_SNAPSHOTTER.asPredicate());
+    return !errors.isEmpty() && errors.stream().allMatch(SNAPSHOTTER_ERROR.asPredicate());
   }
 
   /// The digests of those that are complete but not unpacked, as after a killed run.

@@ -170,6 +170,13 @@ class ImageCopyTest {
   }
 
   @Test
+  void aCrashOfCtrFailsTheStep() {
+    newcomer.file("/var/lib/ctr/unpack-fails", "fatal error: out of memory\n");
+
+    assertThatThrownBy(() -> done(copy())).hasMessageContaining("out of memory");
+  }
+
+  @Test
   void anImageIsPinnedWhereAnUpgradeHasPinnedTheDonors() {
     done(copy());
     assertThat(newcomer.has("/var/lib/ctr/labels")).isFalse();
