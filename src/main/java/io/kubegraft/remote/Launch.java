@@ -49,7 +49,13 @@ final class Launch {
 
   private static final String WATCH = "{ trap \"\" TERM HUP; cat <&3; kg_end; } >/dev/null 2>&1 & ";
 
-  private static final String RUN = PROLOGUE + WATCH + "( exec 3<&-; eval \"$kg_s\" ); exit $?";
+  /// dash and BusyBox print "Terminated" before they run a script's traps. After a lost connection,
+  /// that write raises SIGPIPE, which would kill the shell before its cleanup. The signal is caught
+  /// rather than ignored, so that commands keep the default action. Subshells reset traps: one that
+  /// cleans up needs its own `trap : PIPE`.
+  private static final String SCRIPT = "( exec 3<&-; trap : PIPE; eval \"$kg_s\" ); exit $?";
+
+  private static final String RUN = PROLOGUE + WATCH + SCRIPT;
 
   private static final String PIECE =
       "kg_p() { head -c \"$1\"; }; "
@@ -65,7 +71,8 @@ final class Launch {
           + "exit; fi; "
           + "kg_p \"$kg_n\" <&3 || { "
           + WATCH
-          + "exit; }; done; kg_end; } 2>/dev/null | ( exec 3<&-; eval \"$kg_s\" ); exit $?";
+          + "exit; }; done; kg_end; } 2>/dev/null | "
+          + SCRIPT;
 
   private static final String ONLY_ROOT =
       "[ \"$(id -u)\" = 0 ] || { printf \"%s\" >&2; exit 1; }; ".formatted(NOT_ROOT_FORMAT);

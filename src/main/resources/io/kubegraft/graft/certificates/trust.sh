@@ -6,8 +6,11 @@ marks=/var/lib/kubegraft/marks
 
 # from_input FILE: gets what comes on standard input, unless that is nothing.
 from_input() (
-  text=$(mktemp /run/kubegraft-text.XXXXXX)
+  text=
   trap 'rm -f "$text"' EXIT
+  trap 'exit 143' TERM HUP
+  trap : PIPE
+  text=$(mktemp /run/kubegraft-text.XXXXXX)
   cat >"$text"
   [ -s "$text" ]
   both "$1" "$1" "$text" "$text"

@@ -17,9 +17,12 @@ for port in $ports; do [ -n "$(listener "$port")" ] || { free=$port && break; };
 [ -n "$free" ] || { echo "no port is free" >&2; exit 1; }
 
 # s_server passes on what it reads here: a pipe into which nobody writes, and which never ends.
+pipe=
+trap 'rm -rf "$pipe"; exit 143' TERM HUP
 pipe=$(mktemp -d /run/kubegraft.XXXXXX 2>/dev/null || mktemp -d) || exit 1
 mkfifo "$pipe/idle" "$pipe/server" "$pipe/port" && exec 7<>"$pipe/idle" 6<>"$pipe/server" 5<>"$pipe/port"
 rm -r "$pipe"
+trap - TERM HUP
 
 serve() {
   # The shell that becomes the server says which process it is.

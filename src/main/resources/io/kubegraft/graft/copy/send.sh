@@ -7,10 +7,13 @@
 # Reports on standard output: `at N` bytes, `sent N` bytes in the end.
 exec 9>&1 >/dev/null
 
+pipe=
+trap 'rm -rf "$pipe"; exit 143' TERM HUP
 pipe=$(mktemp -d /run/kubegraft.XXXXXX 2>/dev/null || mktemp -d) || exit 1
 # shellcheck disable=SC2094 # It is a pipe.
 mkfifo "$pipe/data" && exec 7<>"$pipe/data" 8>"$pipe/data" 6<"$pipe/data" 7<&-
 rm -r "$pipe"
+trap - TERM HUP
 
 tls s_client -connect "$address:$port" -verify 1 <&6 6<&- &
 client=$!

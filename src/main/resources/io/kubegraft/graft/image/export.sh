@@ -28,9 +28,12 @@ export_blobs() {
       case $type in *index* | *list*) blobs="$blobs $(named_by "$blob")" ;; esac
     done
   done
-  layout=$(mktemp -d /run/kubegraft.XXXXXX) || return 0
-  trap 'rm -r "$layout"' EXIT
+  layout=
+  # A lost connection can end tar just before SIGTERM arrives, which must not interrupt rm.
+  trap 'trap "" TERM HUP; rm -rf "$layout"' EXIT
   trap 'exit 143' TERM HUP
+  trap : PIPE
+  layout=$(mktemp -d /run/kubegraft.XXXXXX) || return 0
   echo '{"imageLayoutVersion":"1.0.0"}' >"$layout/oci-layout"
   echo "{\"schemaVersion\":2,\"manifests\":[$entries]}" >"$layout/index.json"
   ln -s "$store/blobs" "$layout/blobs"
