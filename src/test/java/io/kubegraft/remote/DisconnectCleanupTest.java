@@ -72,12 +72,65 @@ class DisconnectCleanupTest {
   }
 
   @Test
-  void aRotationDeletesItsTemporaryCopyOfAKey() throws IOException {
+  void aRotationDeletesItsTemporaryCopiesOfAKey() throws IOException {
     assertCleansUp(
         script()
+            .with("key_file", Files.writeString(temporaryFiles.resolve("ca.key"), "old").toString())
+            .with("files_locked", "yes")
             .file("graft/certificates/trust.sh")
-            .then("both() { hang; }; echo key | from_input ca.key"),
+            .then(
+                """
+                # Deleting the original leaves only the temporary copies in the directory.
+                sync() { rm "$key_file"; hang; }
+                echo new | beside "$key_file" .new
+                """),
         false);
+  }
+
+  @Test
+  void theVrrpCheckIgnoresAStaleRuleAndDeletesItsOwn() throws IOException {
+    assertCleansUp(
+        script()
+            .arguments(List.of("eth0", "127.0.0.1", "1"))
+            .then(
+                """
+                ip() { :; }
+                sleep() { hang; }
+                iptables() {
+                  case $5 in
+                    -I) inserted=$(mktemp) ;;
+                    -D) rm "$inserted" ;;
+                    -L) echo '  7  280  112  --  *  *  127.0.0.1  0.0.0.0/0  /* kubegraft */' ;;
+                  esac
+                }
+                """)
+            .file("graft/controlplane/vrrp-heard.sh"),
+        false);
+  }
+
+  @Test
+  void aTruncatedFileIsWrittenToItsEnd() throws IOException {
+    Path file = Files.writeString(directory.resolve("file"), "old");
+    Script script =
+        script()
+            .with("f", file.toString())
+            .with("files_locked", "yes")
+            .then(
+                """
+                cat() {
+                  if [ -s "$f" ]; then printf new; else sh -c 'kill -TERM $$; exec cat'; fi
+                }
+                """)
+            .file("graft/step/fill.sh");
+
+    Process process = launch(false);
+    try (var input = process.getOutputStream()) {
+      input.write(Launch.line(script.text()));
+      input.flush();
+      await().atMost(TIMEOUT).until(() -> !process.isAlive());
+    }
+
+    assertThat(file).hasContent("new");
   }
 
   /// Redirects `mktemp`, and defines `hang`, which marks where the connection is lost.
@@ -92,13 +145,17 @@ class DisconnectCleanupTest {
             """);
   }
 
-  private void assertCleansUp(Script script, boolean withInput) throws IOException {
+  private Process launch(boolean withInput) throws IOException {
     assumeTrue(Files.isExecutable(Path.of(shell.getFirst())), "no " + shell);
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/setsid")), "no setsid");
     List<String> command = new ArrayList<>(List.of("/usr/bin/setsid", "--wait"));
     command.addAll(shell);
     command.addAll(List.of("-c", Launch.body(withInput)));
-    Process process = new ProcessBuilder(command).start();
+    return new ProcessBuilder(command).start();
+  }
+
+  private void assertCleansUp(Script script, boolean withInput) throws IOException {
+    Process process = launch(withInput);
     try (var input = process.getOutputStream();
         var _ = process.getInputStream();
         var _ = process.getErrorStream()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Story(
     minutes = 11,
     covers =
-        "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|Vrrp|/front|keepalived.sh|^lab/.*keepalived|VirtualAddress")
+        "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|[Vv]rrp|/front|keepalived.sh|^lab/.*keepalived|VirtualAddress")
 class BehindKeepalivedIT {
   private static final String[] CONTROL_PLANES = {"k8s-node1", "k8s-node2", "k8s-node3"};
 

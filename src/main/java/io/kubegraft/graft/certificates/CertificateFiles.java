@@ -182,7 +182,7 @@ record CertificateFiles(
     return host.run(
             script("query the API server")
                 .arguments(List.of(FOLDER, client.keyPath(), client.encoded()))
-                .then("trap 'rm -rf \"$1\"' EXIT; accepted \"$@\""),
+                .then("trap 'rm -rf \"$1\"' EXIT; trap 'exit 143' TERM HUP; accepted \"$@\""),
             LIMIT)
         .stdout()
         .strip();

@@ -13,6 +13,8 @@ both() (
   lock_files
   file=$(readlink -f "$1") key=$(readlink -f "$2")
   trap 'rm -f "$file.kubegraft" "$key.kubegraft"' EXIT
+  trap 'exit 143' TERM HUP
+  trap : PIPE
   stage "$3" "$file"
   if [ "$key" != "$file" ]; then
     stage "$4" "$key"

@@ -40,10 +40,14 @@ beside() (
   # The dot keeps the last line's end.
   input=$(cat && echo .)
   lock_files
-  trap 'rm -f "$1$2.part"' EXIT
-  cp -pL "$1" "$1$2.part"
-  printf %s "${input%.}" | from_input "$1$2.part"
-  mv -f "$1$2.part" "$1$2"
+  # Not every shell keeps a function's arguments for its EXIT trap.
+  part=$1$2.part
+  trap 'rm -f "$part"' EXIT
+  trap 'exit 143' TERM HUP
+  trap : PIPE
+  cp -pL "$1" "$part"
+  printf %s "${input%.}" | from_input "$part"
+  mv -f "$part" "$1$2"
   sync "${1%/*}" 2>/dev/null || sync
 )
 

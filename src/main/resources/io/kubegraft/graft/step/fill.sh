@@ -10,5 +10,7 @@ trap 'rm -f "$t"' EXIT
 trap 'exit 143' TERM HUP INT
 (umask 077 && cat >"$t")
 lock_files
+# The redirection truncates $f, so the write must finish.
+trap '' TERM HUP INT
 cat <"$t" >"$f"
 sync "$f" 2>/dev/null || :
