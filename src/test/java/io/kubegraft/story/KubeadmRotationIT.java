@@ -86,6 +86,13 @@ class KubeadmRotationIT extends RotationStory {
   @Test
   @Order(60)
   void anEncryptionKeyOfAnotherNameIsRotatedOnce(Lab lab) {
+    String[] readySince = {
+      "get",
+      "nodes",
+      "-ojsonpath={.items[*].status.conditions[?(@.type==\"Ready\")].lastTransitionTime}"
+    };
+    String before = lab.kubectl(readySince);
+
     run(lab, certs("rotate", "encryption-key", "--yes"));
     run(lab, certs("rotate", "encryption-key", "--finish", "--yes"));
 
@@ -93,6 +100,7 @@ class KubeadmRotationIT extends RotationStory {
         .contains(storedBy(lab))
         .doesNotContain("key1");
     assertWorks(lab);
+    assertThat(lab.kubectl(readySince)).as("every node stays Ready").isNotBlank().isEqualTo(before);
   }
 
   @Test

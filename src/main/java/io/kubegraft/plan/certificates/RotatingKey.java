@@ -32,7 +32,10 @@ record RotatingKey(
     List<String> tokenSecrets)
     implements Rotating {
 
-  private static final CaReaders API_SERVER = new CaReaders(List.of(), false, true);
+  /// The controller manager restarts to reset its watches' backoff. After several API server
+  /// restarts in a row, it would miss heartbeats for long enough to mark healthy nodes NotReady.
+  private static final CaReaders RESTARTS =
+      new CaReaders(List.of("kube-controller-manager"), false, true);
 
   private boolean encrypts() {
     return rotation.what() == Rotated.ENCRYPTION_KEY;
@@ -101,7 +104,7 @@ record RotatingKey(
                         headline,
                         List.of(encrypts() || stage == Stage.USE ? key.path() : key.publicPath()),
                         List.of(),
-                        API_SERVER,
+                        RESTARTS,
                         stage.round() < 3 && !key.shown().contains(stage))));
   }
 

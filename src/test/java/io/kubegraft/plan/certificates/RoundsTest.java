@@ -16,6 +16,7 @@ import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.Specs;
+import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Note;
@@ -448,6 +449,23 @@ class RoundsTest {
             turnsOn(WORKER, plan())
                 .flatMap(turn -> turn.worker().orElseThrow().reservedNames().stream()))
         .containsOnly("kubernetes");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ENCRYPTION_KEY", "SERVICE_ACCOUNT_KEY"})
+  void theControllerManagerRestartsWithEachApiServer(Rotated what) {
+    keyring = of(what, "key");
+
+    assertThat(
+            Stream.of(run(), run("finish"))
+                .flatMap(plan -> plan.steps().stream())
+                .flatMap(step ->
+                    step.action() instanceof TrustAction.Turn turn
+                        ? Stream.of(turn.readers())
+                        : Stream.<CaReaders>empty())
+                .filter(CaReaders::apiServer))
+        .isNotEmpty()
+        .allMatch(readers -> readers.programs().contains("kube-controller-manager"));
   }
 
   @ParameterizedTest
