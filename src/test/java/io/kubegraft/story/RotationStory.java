@@ -112,6 +112,11 @@ abstract class RotationStory {
 
     run(lab, certs("rotate", "etcd-ca", "--yes"));
     sh(lab, asking);
+    for (String host : controlPlanes()) {
+      assertThat(lab.must(host, "pgrep --newest -l '^kube-(apiserver|controller)'"))
+          .as("the last to restart on " + host)
+          .contains("kube-controller");
+    }
     run(lab, certs("rotate", "etcd-ca", "--finish", "--yes"));
 
     assertThat(lab.sh(Lab.CONTROL_PLANE, asking).exit()).isNotZero();

@@ -34,7 +34,7 @@ record LongerCas(Fleet fleet, Host host, List<Longer> cas, Consumer<Progress> lo
   static Work atOnce(Fleet fleet, Host host, CertificateAction.Rescue action) {
     CaReaders readers = action.readers();
     SequencedSet<String> restarts = new LinkedHashSet<>(readers.all());
-    if (readers.apiServer() || restarts.contains(Batch.KUBELET)) {
+    if (restarts.contains(Batch.KUBELET)) {
       restarts.addLast(Batch.KUBELET);
     }
     return new LongerCas(

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.certificates;
 
+import io.kubegraft.graft.step.Components;
 import io.kubegraft.graft.step.StaticPod;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.plan.step.CaReaders;
@@ -30,7 +31,9 @@ public record ServerRestart(
     Consumer<Progress> all = gate.get();
     boolean done = readers.etcd() && member.test(all, progress);
     all.accept(progress);
-    if (readers.apiServer() && !done) {
+    if (readers.apiServer() && done) {
+      new Components(host).restartControllerManager(progress);
+    } else if (readers.apiServer()) {
       apiServer(progress);
       all.accept(progress);
     }
@@ -41,5 +44,6 @@ public record ServerRestart(
     Programs programs = new Programs(host);
     programs.restart(List.of(StaticPod.API_SERVER, Batch.KUBELET), progress);
     programs.awaitApiServer(LIMIT, Optional::empty, progress);
+    new Components(host).restartControllerManager(progress);
   }
 }

@@ -207,7 +207,6 @@ public record TrustWorks(
       ca.awaitServers(progress);
     } else if (ofKey) {
       new KeyTurn(host, turn.own().orElseThrow(), turn.stage(), rotation, servers).run(progress);
-      new Programs(host).restart(turn.readers().programs(), progress);
     } else {
       load(
           new CertificateFiles(fleet::host, host, turn.batch()),

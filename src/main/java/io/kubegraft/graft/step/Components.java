@@ -50,6 +50,14 @@ public record Components(Host host) {
         TO_RESTART);
   }
 
+  /// Resets the backoff of the controller manager's watches, once a restarted API server is ready.
+  /// After several API server restarts in a row, that backoff outlasts a node's grace period, and
+  /// healthy nodes and their pods are marked as not ready. Does not wait for the new process.
+  public void restartControllerManager(Work.Progress progress) {
+    progress.at("restarting " + StaticPod.CONTROLLER_MANAGER);
+    new StaticPod(host, StaticPod.CONTROLLER_MANAGER).end();
+  }
+
   /// The components that are up now.
   public Set<String> stable() {
     Map<String, ComponentProcess> running =

@@ -18,6 +18,7 @@ import java.util.Optional;
 /// @param name of its manifest and its program, such as `kube-apiserver`
 public record StaticPod(Host host, String name) {
   public static final String API_SERVER = "kube-apiserver";
+  public static final String CONTROLLER_MANAGER = "kube-controller-manager";
 
   private static final String PROCESSES = "observe/host/processes.sh";
   private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -32,10 +32,7 @@ record RotatingKey(
     List<String> tokenSecrets)
     implements Rotating {
 
-  /// The controller manager restarts to reset its watches' backoff. After several API server
-  /// restarts in a row, it would miss heartbeats for long enough to mark healthy nodes NotReady.
-  private static final CaReaders RESTARTS =
-      new CaReaders(List.of("kube-controller-manager"), false, true);
+  private static final CaReaders API_SERVER = new CaReaders(List.of(), false, true);
 
   private boolean encrypts() {
     return rotation.what() == Rotated.ENCRYPTION_KEY;
@@ -104,7 +101,7 @@ record RotatingKey(
                         headline,
                         List.of(encrypts() || stage == Stage.USE ? key.path() : key.publicPath()),
                         List.of(),
-                        RESTARTS,
+                        API_SERVER,
                         stage.round() < 3 && !key.shown().contains(stage))));
   }
 

@@ -46,16 +46,18 @@ public record CaReaders(List<String> programs, boolean etcd, boolean apiServer) 
     return CertificateAction.Batch.restarting(programs);
   }
 
-  /// With the servers.
+  /// With the servers, and the kubelet and controller manager that restart with an API server.
   public List<String> all() {
     List<String> all = new ArrayList<>(programs);
     if (etcd) {
       all.add("etcd");
     }
     if (apiServer) {
+      all.add(Disruption.Restarts.KUBELET);
       all.add("kube-apiserver");
+      all.add(Disruption.Restarts.CONTROLLER_MANAGER);
     }
-    return all;
+    return all.stream().distinct().toList();
   }
 
   public Disruption disruption(String host) {

@@ -15,6 +15,7 @@ public sealed interface Disruption {
     public static final String KUBELET = "kubelet";
     public static final String ETCD = "etcd";
     public static final String API_SERVER = "kube-apiserver";
+    public static final String CONTROLLER_MANAGER = "kube-controller-manager";
     public static final String CONTROL_PLANE = "the control plane";
     public static final String SYSTEM = "the system";
     public static final String SYSTEM_IF_REQUIRED = "the system (if required)";

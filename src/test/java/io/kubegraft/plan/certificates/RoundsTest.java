@@ -16,7 +16,6 @@ import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.Plans;
 import io.kubegraft.plan.Specs;
-import io.kubegraft.plan.step.CaReaders;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.Note;
@@ -452,20 +451,18 @@ class RoundsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ENCRYPTION_KEY", "SERVICE_ACCOUNT_KEY"})
-  void theControllerManagerRestartsWithEachApiServer(Rotated what) {
+  @EnumSource
+  void theKubeletAndControllerManagerRestartWithEachApiServer(Rotated what) {
     keyring = of(what, "key");
 
     assertThat(
             Stream.of(run(), run("finish"))
                 .flatMap(plan -> plan.steps().stream())
-                .flatMap(step ->
-                    step.action() instanceof TrustAction.Turn turn
-                        ? Stream.of(turn.readers())
-                        : Stream.<CaReaders>empty())
-                .filter(CaReaders::apiServer))
+                .map(Step::restarted)
+                .filter(restarted -> restarted.contains("kube-apiserver")))
         .isNotEmpty()
-        .allMatch(readers -> readers.programs().contains("kube-controller-manager"));
+        .allSatisfy(restarted ->
+            assertThat(restarted).containsOnlyOnce("kubelet", "kube-controller-manager"));
   }
 
   @ParameterizedTest
