@@ -123,8 +123,10 @@ class ReconfigureIT {
         .contains("does not respond", "Rolled back to the old settings.");
     assertThat(reconfigure(lab, 6, "kube_proxy_feature_gates: [NoSuchGate=true]"))
         .contains("Rolled back to the old text.");
+    String controllerManager = lab.must("k8s-node1", "pgrep -x kube-controller");
     assertThat(reconfigure(lab, 6, "kube_kubeadm_apiserver_extra_args: {anonymous-auth: false}"))
         .contains("liveness probe", "Rolled back to the old settings.");
+    assertThat(lab.must("k8s-node1", "pgrep -x kube-controller")).isNotEqualTo(controllerManager);
     assertThat(reconfigure(lab, 0, "")).contains("No changes");
   }
 

@@ -222,6 +222,7 @@ public final class HostReconfiguration {
             throw rolledBack(why, timer, progress);
           });
     }
+    component.afterStart(progress);
     return "changed " + variables();
   }
 
@@ -233,8 +234,10 @@ public final class HostReconfiguration {
             "the old settings",
             () -> {
               timer.rollBack();
-              return Rollback.failureOf(
-                  () -> await(edits.stream().map(Edit::undo).toList(), original, true, progress));
+              return Rollback.failureOf(() -> {
+                await(edits.stream().map(Edit::undo).toList(), original, true, progress);
+                component.afterStart(progress);
+              });
             });
     return new StepException(
         Code.RECONFIGURE,

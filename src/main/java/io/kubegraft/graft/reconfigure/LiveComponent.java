@@ -37,6 +37,9 @@ interface LiveComponent {
   /// @throws StepException if waiting is pointless
   Optional<String> missing(List<DesiredValue> values, ConfigFiles files, boolean restored);
 
+  /// Called once the component works again, with the new settings or the restored ones.
+  default void afterStart(Work.Progress progress) {}
+
   default Duration startLimit() {
     return Duration.ofSeconds(10);
   }

@@ -45,6 +45,10 @@ final class LiveServer implements LiveComponent {
   private final StaticPod pod;
   private final Set<String> logFiles = new HashSet<>();
   private int earlierStarts;
+
+  /// The controller manager's processes before its API server restarts.
+  private List<String> controllerPids = List.of();
+
   private final Set<Instant> renewals = new HashSet<>();
 
   LiveServer(LiveCluster cluster, Host host, Subject subject, ConfigFiles original) {
@@ -87,6 +91,9 @@ final class LiveServer implements LiveComponent {
             .map(_ -> new MemberReload(host, cluster.etcd()).member().id()),
         HealthGate.ofAll(new LiveControlPlanes(cluster, Set.of()), "before a restart"),
         progress);
+    if (restartsApiServer()) {
+      controllerPids = new StaticPod(host, StaticPod.CONTROLLER_MANAGER).pids();
+    }
   }
 
   @Override
@@ -163,10 +170,25 @@ final class LiveServer implements LiveComponent {
                     && !flags.get("--leader-elect").orElse("").equalsIgnoreCase("false")
                 ? leaderless(flags)
                 : Optional.empty())
-        .or(() ->
-            subject == Subject.API_SERVER || (subject == Subject.ETCD && !isService())
-                ? lockedOut()
-                : Optional.empty());
+        .or(() -> restartsApiServer() ? lockedOut() : Optional.empty());
+  }
+
+  private boolean restartsApiServer() {
+    return subject == Subject.API_SERVER || (subject == Subject.ETCD && !isService());
+  }
+
+  /// A controller manager that lost its lease has restarted by itself. Another exit would only
+  /// double the kubelet's delay before its next start.
+  @Override
+  public void afterStart(Work.Progress progress) {
+    if (controllerPids.isEmpty()) {
+      return;
+    }
+    Components components = new Components(host);
+    if (new StaticPod(host, StaticPod.CONTROLLER_MANAGER).pids().equals(controllerPids)) {
+      components.restartControllerManager(progress);
+    }
+    components.awaitStable(List.of(StaticPod.CONTROLLER_MANAGER), progress);
   }
 
   private static Optional<String> unhealthy(String name, Health health) {

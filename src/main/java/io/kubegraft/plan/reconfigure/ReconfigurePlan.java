@@ -185,7 +185,17 @@ public final class ReconfigurePlan {
   private static Disruption disruption(OfHost host, Reconfigure action) {
     if (action.subject() == Subject.ETCD && !host.files().hasEtcdService()) {
       return new Disruption.Restarts(
-          List.of(Disruption.Restarts.ETCD, Disruption.Restarts.API_SERVER), host.name());
+          List.of(
+              Disruption.Restarts.KUBELET,
+              Disruption.Restarts.ETCD,
+              Disruption.Restarts.API_SERVER,
+              Disruption.Restarts.CONTROLLER_MANAGER),
+          host.name());
+    }
+    if (action.subject() == Subject.API_SERVER && action.restarts().isPresent()) {
+      return new Disruption.Restarts(
+          List.of(Disruption.Restarts.API_SERVER, Disruption.Restarts.CONTROLLER_MANAGER),
+          host.name());
     }
     return action
         .restarts()

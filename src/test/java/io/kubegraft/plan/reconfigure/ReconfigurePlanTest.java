@@ -75,17 +75,17 @@ class ReconfigurePlanTest {
       quoteCharacter = '`',
       textBlock =
           """
-          kube_kubeadm_apiserver_extra_args: {v: 4} | apiserver.yaml | - --v=4 name | kube-apiserver
+          kube_kubeadm_apiserver_extra_args: {v: 4} | apiserver.yaml | - --v=4 name | kube-apiserver kube-controller-manager
           kube_kubeadm_scheduler_extra_args: {v: 4} | kubeadm-config | scheduler: extraArgs: - name: v value: '4' | kube-scheduler
           kube_controller_feature_gates: [A=False] | manager.yaml | hand. - --feature-gates=Mine=true,A=false | kube-controller-manager
-          kube_apiserver_enable_admission_plugins: [B] | kubeadm-config | value: NodeRestriction,B | kube-apiserver
-          kube_oidc_auth: true, kube_oidc_groups_prefix: 'oidc:' | apiserver.yaml | '--oidc-groups-prefix=oidc:' | kube-apiserver
-          kubernetes_audit: true | apiserver.yaml | hostPath: path: /var/log/kubernetes/audit | kube-apiserver
-          kubernetes_audit: true, audit_policy_custom_rules: '- level: Request' | policy.yaml | rules: - level: Request | kube-apiserver
-          apiserver_extra_volumes: [{name: a, hostPath: /a, mountPath: /b}] | kubeadm-config | mountPath: /b name: a readOnly: true hostPath: /a | kube-apiserver
+          kube_apiserver_enable_admission_plugins: [B] | kubeadm-config | value: NodeRestriction,B | kube-apiserver kube-controller-manager
+          kube_oidc_auth: true, kube_oidc_groups_prefix: 'oidc:' | apiserver.yaml | '--oidc-groups-prefix=oidc:' | kube-apiserver kube-controller-manager
+          kubernetes_audit: true | apiserver.yaml | hostPath: path: /var/log/kubernetes/audit | kube-apiserver kube-controller-manager
+          kubernetes_audit: true, audit_policy_custom_rules: '- level: Request' | policy.yaml | rules: - level: Request | kube-apiserver kube-controller-manager
+          apiserver_extra_volumes: [{name: a, hostPath: /a, mountPath: /b}] | kubeadm-config | mountPath: /b name: a readOnly: true hostPath: /a | kube-apiserver kube-controller-manager
           supplementary_addresses_in_ssl_keys: [api.test] | kubeadm-config | certSANs: - api.test | ``
-          etcd_quota_backend_bytes: 8000000000 | etcd.yaml | --quota-backend-bytes=8000000000 | etcd kube-apiserver
-          etcd_extra_vars: {ETCD_LOG_LEVEL: warn} | kubeadm-config | local: extraArgs: - name: log-level | etcd kube-apiserver
+          etcd_quota_backend_bytes: 8000000000 | etcd.yaml | --quota-backend-bytes=8000000000 | kubelet etcd kube-apiserver kube-controller-manager
+          etcd_extra_vars: {ETCD_LOG_LEVEL: warn} | kubeadm-config | local: extraArgs: - name: log-level | kubelet etcd kube-apiserver kube-controller-manager
           kubelet_max_pods: 200 | kubelet/config.yaml | maxPods: 200 # enough | kubelet
           kube_cpu_reserved: 1 | kubelet-config | kubeReserved: cpu: '1' | kubelet
           eviction_hard: {memory.available: 1Gi} | kubelet/config.yaml | evictionHard: | kubelet
