@@ -125,6 +125,16 @@ host_pids() {
   done | sort -un
 }
 
+# With cgroup v1, SIGKILL has no effect on a frozen process until it is thawed. runc freezes a container while it sets
+# its limits, so a power cut can leave one frozen.
+cgroups_thaw() {
+  local state
+  while read -r state; do
+    # The cgroup may have been removed since it was listed.
+    echo THAWED 2>/dev/null >"$state" || true
+  done < <(find "$CGROUPS/freezer/$LAB_NAME/$1" -name freezer.state 2>/dev/null)
+}
+
 cgroups_remove() {
   local dir
   for dir in $(cgroups_of "$1"); do

@@ -92,6 +92,7 @@ host_processes_end() {
   [ -z "$pids" ] && return 0
   # shellcheck disable=SC2086
   kill -KILL $pids 2>/dev/null || true
+  cgroups_thaw "$1"
   return 1
 }
 
