@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
 /// An archive from a command on one host to a command on another, straight over the network that
@@ -24,6 +25,10 @@ final class DirectCopy {
 
   private static final int FIRST_NODE_PORT = 30_000;
   private static final int LAST_NODE_PORT = 32_767;
+  private static final int PORT_PAIRS = (LAST_NODE_PORT - FIRST_NODE_PORT + 1) / 2;
+
+  private static final AtomicInteger NEXT_PORT_PAIR =
+      new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_PAIRS));
 
   private DirectCopy() {}
 
@@ -61,8 +66,7 @@ final class DirectCopy {
       LongConsumer passed,
       Runnable arrived)
       throws NoWay {
-    int other = ThreadLocalRandom.current().nextInt(FIRST_NODE_PORT, LAST_NODE_PORT);
-    String others = other + " " + (other + 1);
+    String others = nextFallbackPorts();
     try {
       between(
           from,
@@ -138,6 +142,13 @@ final class DirectCopy {
     } catch (InterruptedException e) {
       throw Copy.interrupted(e);
     }
+  }
+
+  /// Two node ports, separated by a space. Pairs are assigned in sequence because a copy retries
+  /// only once, so concurrent copies must not compete for these ports too.
+  static String nextFallbackPorts() {
+    int first = FIRST_NODE_PORT + 2 * (NEXT_PORT_PAIR.getAndIncrement() % PORT_PAIRS);
+    return first + " " + (first + 1);
   }
 
   private static void await(Future<Output> end, Host host, DirectFlow flow)

@@ -169,6 +169,21 @@ class DirectCopyTest {
     }
   }
 
+  @Test
+  void aThousandCopiesGetDistinctFallbackPortsInTheNodePortRange() {
+    // The second round wraps around the end of the range, unless the first one did.
+    for (int round = 0; round < 2; round++) {
+      assertThat(
+              Stream.generate(DirectCopy::nextFallbackPorts)
+                  .limit(1000)
+                  .flatMap(pair -> Stream.of(pair.split(" ")))
+                  .map(Integer::valueOf))
+          .hasSize(2000)
+          .doesNotHaveDuplicates()
+          .allMatch(port -> port >= 30_000 && port <= 32_767);
+    }
+  }
+
   /// Whose dd tells blocks and no bytes.
   @Tag("integration")
   @ParameterizedTest
