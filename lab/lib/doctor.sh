@@ -96,12 +96,13 @@ doctor_disk() {
 }
 
 # A kubelet evicts every pod that it may when less than 15 % of the disk with its images is free, whatever its size.
+# It rounds usage up, so it already deletes unused images below 16 %, and the lab can't pull them again.
 # Six hosts write about 6 GiB while a cluster grows and is upgraded.
 doctor_eviction() {
   local size free need
   read -r size free < <(df --output=size,avail -k "$CACHE" | tail -n1)
-  need=$((size * 15 / 100 + 6 * 1024 * 1024))
-  [ "$free" -ge "$need" ] || echo "the disk of $CACHE has $((free / 1024 / 1024)) GiB free of $((size / 1024 / 1024)), and the lab needs $((need / 1024 / 1024 + 1)): kubelets evict pods when less than 15 % is free; free disk space, or set KUBEGRAFT_CACHE to another disk"
+  need=$((size * 16 / 100 + 6 * 1024 * 1024))
+  [ "$free" -ge "$need" ] || echo "the disk of $CACHE has $((free / 1024 / 1024)) GiB free of $((size / 1024 / 1024)), and the lab needs $((need / 1024 / 1024 + 1)): kubelets evict pods or delete images when less than 16 % is free; free disk space, or set KUBEGRAFT_CACHE to another disk"
 }
 
 # What the kernel itself must have or be let to have.
