@@ -1,9 +1,11 @@
 package io.kubegraft.graft.etcd;
 
+import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
+import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.observe.host.TiesProbe;
@@ -15,8 +17,10 @@ import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 
 /// Stops etcd for good on the host of a member that was removed, and deletes what made it one: its
 /// data, its configuration, and its keys, etcd's CA's among them.
@@ -25,22 +29,24 @@ import java.util.function.Function;
 /// more, by a list that a majority confirms. The programs stay, and so do snapshots.
 public final class MemberCleaning implements Work {
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Host host;
   private final boolean nodeStays;
 
   /// Why the data must stay. If it need not, it is marked for deletion afterwards.
-  private final Function<EtcdData, Optional<String>> objection;
+  private final BiFunction<EtcdData, Progress, Optional<String>> objection;
 
   public MemberCleaning(Host host, EtcdApi etcd, CleanMember action) {
-    this(host, action.nodeStays(), data -> stillAMember(etcd, data));
+    this(host, action.nodeStays(), (data, progress) -> stillAMember(etcd, data, progress));
   }
 
   public MemberCleaning(Host host, RemovalAction.DeleteMember action) {
     this(
         host,
         false,
-        data -> {
+        (data, _) -> {
           if (!TiesProbe.read(host).mayDeleteMember(action.etcdCas())) {
             return Optional.of("no API server of this cluster trusts that member's CA");
           }
@@ -50,7 +56,7 @@ public final class MemberCleaning implements Work {
   }
 
   private MemberCleaning(
-      Host host, boolean nodeStays, Function<EtcdData, Optional<String>> objection) {
+      Host host, boolean nodeStays, BiFunction<EtcdData, Progress, Optional<String>> objection) {
     this.host = host;
     this.nodeStays = nodeStays;
     this.objection = objection;
@@ -76,7 +82,7 @@ public final class MemberCleaning implements Work {
     }
     EtcdData data = EtcdData.of(host, EtcdPeerList.read(host));
     objection
-        .apply(data)
+        .apply(data, progress)
         .ifPresent(why -> {
           throw new StepException(
               Code.ETCD_REMOVAL,
@@ -127,21 +133,30 @@ public final class MemberCleaning implements Work {
         + " stopped; its data is deleted, snapshots are kept";
   }
 
-  private static Optional<String> stillAMember(EtcdApi etcd, EtcdData data) {
+  private static Optional<String> stillAMember(EtcdApi etcd, EtcdData data, Progress progress) {
     Optional<String> id = data.removing();
     if (id.isEmpty()) {
       return data.look() instanceof EtcdData.Content.Empty
           ? Optional.empty()
           : Optional.of("it has the data of a member that kubegraft did not remove");
     }
-    EtcdState state = etcd.state();
-    if (state.members().isEmpty() || !state.hasQuorum()) {
-      return Optional.of("etcd is " + state.health().inWords());
-    }
-    return state.members().stream()
-        .filter(member -> member.id().equals(id.get()))
-        .map(member -> member.name() + " is still a member")
-        .findFirst();
+    // The next member's removal runs beside this step, and etcd has no leader during a transfer.
+    AtomicReference<List<EtcdMember>> members = new AtomicReference<>(List.of());
+    return new Waiting(QUORUM_TIMEOUT, PAUSE, progress)
+        .timeout(
+            () -> {
+              EtcdState state = etcd.state();
+              members.set(state.members());
+              return state.members().isEmpty() || !state.hasQuorum()
+                  ? Optional.of("etcd is " + state.health().inWords())
+                  : Optional.empty();
+            },
+            Next.apply())
+        .or(() ->
+            Objects.requireNonNull(members.get()).stream()
+                .filter(member -> member.id().equals(id.get()))
+                .map(member -> member.name() + " is still a member")
+                .findFirst());
   }
 
   @Override

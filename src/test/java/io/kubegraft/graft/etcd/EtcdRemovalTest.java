@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +127,26 @@ class EtcdRemovalTest {
 
     assertThat(hosts.state().health()).isEqualTo(Health.healthy());
     assertThat(hosts.state().voters()).hasSize(3);
+  }
+
+  @Test
+  void cleanupWaitsForQuorumAndKeepsTheDataUntilThen() throws Exception {
+    RealEtcdHosts.carryOut(removal(member(3), false));
+    hosts.host(2).must("systemctl stop etcd.service", RealEtcdHosts.LIMIT);
+    IsolatedHost stopped = hosts.host(2);
+    Path data = hosts.host(3).path("/var/lib/etcd");
+    AtomicBoolean waited = new AtomicBoolean();
+
+    cleaning(3)
+        .act((text, _, _) -> {
+          if (text.startsWith("waiting") && !waited.getAndSet(true)) {
+            assertThat(data.resolve("member")).isNotEmptyDirectory();
+            stopped.must("systemctl start etcd.service", RealEtcdHosts.LIMIT);
+          }
+        });
+
+    assertThat(waited).isTrue();
+    assertThat(data).isEmptyDirectory();
   }
 
   @Test
