@@ -41,6 +41,9 @@ def grow_to_six(program: Path) -> None:
     """Three control planes and etcd members, with a quota of 4 GB."""
     run(LAB, "reset")
     on(1, "sed -i '/^ETCD_QUOTA/s/=.*/=4000000000/' /etc/etcd.env; systemctl restart etcd")
+    # The API server's etcd clients reconnect with a backoff, and apply refuses to start until they have.
+    on(1, "timeout 120 sh -c 'until kubectl get nodes && kubectl get --raw /readyz; do sleep 1; done'")
+    await_rest()
     measure(program, "apply", "--yes", *SIX)
     run(LAB, "images")
 
