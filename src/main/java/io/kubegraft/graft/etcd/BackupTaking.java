@@ -52,6 +52,10 @@ public final class BackupTaking implements Work {
 
   private static final int MOST_SETTINGS = 32 << 20;
 
+  /// tar fails if a listed file changes or disappears, as a CNI agent's temporary files do. A retry
+  /// lists the files again, whereas ignoring tar's errors could omit a key.
+  private static final int SETTINGS_ATTEMPTS = 3;
+
   private final Fleet fleet;
   private final Host host;
   private final BackupAction.Take action;
@@ -184,13 +188,16 @@ public final class BackupTaking implements Work {
 
   private byte[] settings(Host from) {
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
-    Output output =
-        from.drain(
-            Script.of("read keys and settings", "graft/etcd/backup-files.sh")
-                .with("most", MOST_SETTINGS >> 10)
-                .text(),
-            archive,
-            EACH);
+    String script =
+        Script.of("read keys and settings", "graft/etcd/backup-files.sh")
+            .with("most", MOST_SETTINGS >> 10)
+            .text();
+    Output output;
+    int attempts = 0;
+    do {
+      archive.reset();
+      output = from.drain(script, archive, EACH);
+    } while (!output.ok() && ++attempts < SETTINGS_ATTEMPTS);
     if (!output.ok()) {
       throw output.failure(from.name());
     }

@@ -92,6 +92,39 @@ class EtcdCareTest {
     assertThat(backups).isEmptyDirectory();
   }
 
+  @Test
+  void aFileThatIsRenamedDuringABackupIsSavedUnderItsNewName() throws IOException {
+    sh("echo rules >/etc/kubernetes/.policy.new");
+    beforeTar("[ ! -e .policy.new ] || mv .policy.new policy");
+
+    assertThat(BackupReader.inspect(backUp("20260101T000000Z"), KEY).hostFiles())
+        .filteredOn(name -> name.contains("policy"))
+        .containsExactly("hosts/k8s-node1/etc/kubernetes/policy");
+  }
+
+  @Test
+  void aFileThatIsNeverReadFailsTheBackup() throws IOException {
+    sh("echo rules >/etc/kubernetes/policy");
+    beforeTar("mv policy* policy.$$");
+
+    assertThatThrownBy(() -> backUp("20260101T000000Z"))
+        .hasMessageContainingAll("read keys and settings", "etc/kubernetes/policy");
+    assertThat(backups).isEmptyDirectory();
+  }
+
+  /// Runs the command in /etc/kubernetes whenever files have been listed but not yet archived.
+  private void beforeTar(String command) throws IOException {
+    RealEtcdHosts.program(
+        host,
+        "tar",
+        """
+        #!/bin/sh
+        (cd /etc/kubernetes || exit; %s)
+        exec /usr/bin/tar "$@"
+        """
+            .formatted(command));
+  }
+
   private void makeStoreLarge() {
     host.must(
         "set -ea; . /etc/etcd.env; for i in $(seq 50); do head -c 1400000 /dev/zero | ETCDCTL_API=3 etcdctl put /registry/bricks/$i; done",
