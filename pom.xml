@@ -6,7 +6,7 @@
 
   <groupId>io.kubegraft</groupId>
   <artifactId>kubegraft</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>jar</packaging>
   <name>kubegraft</name>
   <description>Grows and shrinks live Kubernetes clusters over SSH, from the Kubespray inventory.</description>
