@@ -8,6 +8,7 @@ for cgroup; do echo $$ >"$cgroup/cgroup.procs"; done
 
 # The newer mount API limits an option to 255 bytes, which three layers can exceed.
 LIBMOUNT_FORCE_MOUNT2=always mount -t overlay "kubegraft-lab-$host" -o "lowerdir=$lower,upperdir=$upper,workdir=$work" "$root"
+[ ! -e "$root/boot/linux" ] || exec bash "$(dirname "${BASH_SOURCE[0]}")/boot-kernel.sh" "$host" "$root"
 
 # A reboot would wait minutes for a user's manager, whose end a container's systemd doesn't notice on version 1, and for the
 # lab's pods of shell and their shims, which ignore SIGTERM.

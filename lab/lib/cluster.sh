@@ -260,7 +260,7 @@ cmd_reset_host() {
   read -r START BASE <"$RUN/up"
   if [ -n "${2:-}" ]; then
     flavour_known "$2"
-    case " ${LAB_CLUSTER[*]} " in *" $1 "*) fail "$1 belongs to the starting cluster; flavours are for the blank hosts" ;; esac
+    [[ $MAKER = nobody || " ${LAB_CLUSTER[*]} " != *" $1 "* ]] || fail "$1 belongs to the starting cluster; flavours are for the blank hosts"
     flavour_lower "$2"
   fi
   began=$(now_ms)

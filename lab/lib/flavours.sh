@@ -32,6 +32,21 @@ flavour_lower() {
   name=flavour-$1-$(key_of "$base" "$(hash_of "$LAB_DIR/make/flavour.sh" "$dir")")
   artefact "$name" "hosts of the flavour $1" "$LAB_DIR/make/flavour.sh" "$1" "$LOWER"
   LOWER=$CACHE/$name/layer:$LOWER
+  [ "$1" != own-kernel ] || add_kernel_layer
+}
+
+# Adds user-mode Linux to LOWER, and compiles it on first use.
+add_kernel_layer() {
+  local series=${KUBEGRAFT_LAB_LINUX:-7.2} name
+  [ "$(uname -m)" = x86_64 ] || fail "the flavour own-kernel needs an x86_64 machine: user-mode Linux does not run on $(uname -m)"
+  [[ $series =~ ^[0-9]+\.[0-9]+$ ]] || fail "KUBEGRAFT_LAB_LINUX is a series such as 7.2; found: $series"
+  name=linux-$series-$(hash_of "$LAB_DIR/make/linux.sh" "$LAB_DIR/files/own-kernel/config")
+  artefact "$name" "compiling Linux $series (10 to 20 min; it resumes after an interruption)" \
+    "$LAB_DIR/make/linux.sh" "$series" "$CACHE/making/linux-$series"
+  discard "$CACHE/making/linux-$series"
+  debian_install e2fsprogs
+  touch "$CACHE/$name"
+  LOWER=$CACHE/$name/layer:$LOWER
 }
 
 # What only a host that runs can be given.

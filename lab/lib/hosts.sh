@@ -50,20 +50,33 @@ host_boot() {
 host_answers() { host_sh "$1" systemctl is-active --quiet ssh.service >/dev/null 2>&1; }
 
 host_wait_booted() {
-  wait_until 60 host_answers "$1" || {
+  local seconds=60
+  ! has_own_kernel "$1" || seconds=180
+  wait_until "$seconds" host_answers "$1" || {
     tail -n 20 "$RUN/$1/console.log" >&2
-    fail "$1 did not boot within $((60 * PATIENCE)) s; its console is $RUN/$1/console.log"
+    fail "$1 did not boot within $((seconds * PATIENCE)) s; its console is $RUN/$1/console.log"
   }
 }
 
 # host_sh HOST COMMAND...: runs a command on a host as root, past its sshd, so that its log shows only real logins.
-host_sh() {
-  local host=$1 leader
+host_sh() { (host_exec "$@") 9>&-; }
+
+# host_exec HOST COMMAND...: the same, in place of this process.
+host_exec() {
+  local host=$1 leader terminal=-T
   shift
-  leader=$(host_leader "$host") || { say "$host is off"; return 1; }
+  leader=$(host_leader "$host") || fail "$host is off: lab/lab on $host"
+  if has_own_kernel "$host"; then
+    [[ ! -t 0 || ! -t 1 ]] || terminal=-t
+    exec nsenter --net="/run/netns/$LAB_NAME" ssh "$terminal" -F /dev/null -i "$RUN/ssh/id_ed25519" -p 2200 -o BatchMode=yes \
+      -o "UserKnownHostsFile=$RUN/ssh/known_hosts" -o "HostKeyAlias=$host" -o KexAlgorithms=curve25519-sha256 \
+      -o ConnectTimeout=30 -o ServerAliveInterval=10 "root@$(host_address "$host")" "exec ${*@Q}"
+  fi
   # shellcheck disable=SC2046
-  bash "$LAB_DIR/lib/enter-host.sh" "$leader" "$host" $(cgroups_to_join "$host" enter) -- "$@" 9>&-
+  exec bash "$LAB_DIR/lib/enter-host.sh" "$leader" "$host" $(cgroups_to_join "$host" enter) -- "$@"
 }
+
+has_own_kernel() { grep -qsx own-kernel "$RUN/$1/flavour"; }
 
 # A power cut: everything on the host ends at once, nothing is told beforehand.
 host_power_cut() {

@@ -29,10 +29,6 @@ cmd_sh() {
   need_root
   need_up
   host_known "$1"
-  local host=$1 leader
-  shift
-  [ $# -gt 0 ] || set -- bash -l
-  leader=$(host_leader "$host") || fail "$host is off: lab/lab on $host"
-  # shellcheck disable=SC2046
-  exec bash "$LAB_DIR/lib/enter-host.sh" "$leader" "$host" $(cgroups_to_join "$host" enter) -- "$@"
+  [ $# -gt 1 ] || set -- "$1" bash -l
+  host_exec "$@"
 }

@@ -19,7 +19,7 @@ debian_install binutils gcc libc6-dev
 debian_update
 debian_unpack "$debian" busybox-static iptables conntrack nginx nginx-common libnginx-mod-stream libc6 libcrypt1 \
   libpcre2-8-0 "$(debian_one_of libssl3t64 libssl3)" zlib1g libip4tc2 libip6tc2 libxtables12 libmnl0 libnetfilter-conntrack3 libnfnetlink0 \
-  libnftnl11
+  libnftnl11 ipset "$(debian_one_of libipset13t64 libipset13)" netbase
 
 for name in kube-apiserver kube-controller-manager kube-scheduler; do
   put_program "$name" "$name"
@@ -42,7 +42,11 @@ for name in iptables iptables-save iptables-restore ip6tables ip6tables-save ip6
 done
 mkdir -p "$work/rootfs/kube-proxy/usr/lib/$triplet/xtables" "$work/rootfs/kube-proxy/run"
 cp "$debian/usr/lib/$triplet"/xtables/*.so "$work/rootfs/kube-proxy/usr/lib/$triplet/xtables/"
-with_libraries kube-proxy "$debian/usr/sbin/xtables-nft-multi" "$debian/usr/sbin/conntrack" \
+# IPVS mode needs ipset. Without /etc/protocols it adds no entries: kube-proxy is Ready, and Services don't work.
+ipset=$(find "$debian" -type f -path '*sbin/ipset')
+put kube-proxy /usr/sbin/ipset "$ipset"
+put kube-proxy /etc/protocols "$debian/etc/protocols"
+with_libraries kube-proxy "$debian/usr/sbin/xtables-nft-multi" "$debian/usr/sbin/conntrack" "$ipset" \
   "$debian/usr/lib/$triplet"/xtables/*.so
 image kube-proxy "$ERA_REGISTRY/kube-proxy:$ERA_KUBERNETES" '[]'
 
