@@ -57,7 +57,7 @@ public final class Main implements Runnable {
 
   public static void main(String[] args) {
     Logs.quiet();
-    System.exit(Problems.ended(commandLine(needed(args)).execute(args)));
+    System.exit(Problems.ended(commandLineFor(args).execute(args)));
   }
 
   /// To read the options of all commands takes longer than the JVM's own start.
@@ -72,6 +72,10 @@ public final class Main implements Runnable {
                         .equals(args[0]))
             .toList();
     return named.isEmpty() ? COMMANDS : named;
+  }
+
+  static CommandLine commandLineFor(String[] args) {
+    return commandLine(needed(args));
   }
 
   static CommandLine commandLine() {

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 /// The program in this process, with what it printed.
 record Cli(int exit, String out, String err) {
   static Cli run(String... args) {
-    return run(Main.commandLine(), args);
+    return run(Main.commandLineFor(args), args);
   }
 
   static Cli run(CommandLine command, String... args) {
