@@ -44,12 +44,7 @@ class EtcdRemovalTest {
     assumeTrue(LocalHost.has("etcd") && LocalHost.has("etcdctl"), "no etcd on this machine");
     assumeTrue(LocalHost.has("openssl") && LocalHost.has("unshare"), "no openssl or unshare");
     assumeTrue(IsolatedHost.canBe(), "no mount namespaces for us on this machine");
-    hosts = RealEtcdHosts.founded(folder);
-    for (int number = 2; number <= 3; number++) {
-      hosts.makeReady(number);
-      RealEtcdHosts.carryOut(hosts.add(number));
-      RealEtcdHosts.carryOut(hosts.promote(number));
-    }
+    hosts = PreparedEtcd.threeMembers(folder);
   }
 
   @AfterEach

@@ -11,6 +11,7 @@ import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.observe.etcd.EtcdDoor;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Identity;
+import io.kubegraft.problem.Shell;
 import io.kubegraft.remote.FreePort;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
@@ -86,6 +87,25 @@ public final class RealEtcdHosts implements AutoCloseable {
     RealEtcdHosts hosts = new RealEtcdHosts(folder, FreePort.next(), FreePort.next());
     hosts.lay();
     return hosts;
+  }
+
+  /// Starts a copy of these hosts, which must be closed. Their ports are in etcd's data, so only
+  /// one copy can run at a time.
+  RealEtcdHosts startCopy(Path target) throws IOException {
+    RealEtcdHosts copy = new RealEtcdHosts(target, clientPort, peerPort);
+    for (int number = 1; number <= hosts.size(); number++) {
+      IsolatedHost host = copy.host(number);
+      host.must(
+          "cp -a %s %s"
+              .formatted(
+                  Shell.quote(folder.resolve(host.name()) + "/."),
+                  Shell.quote(host.path("/").toString())),
+          LIMIT);
+      host.must("systemctl start etcd.service", LIMIT);
+    }
+    copy.api = Optional.of(copy.connect(1));
+    copy.awaitHealthy();
+    return copy;
   }
 
   static String address(int number) {
@@ -244,6 +264,10 @@ public final class RealEtcdHosts implements AutoCloseable {
             sed -i 's/STATE=new/STATE=existing/' /etc/etcd.env
             """,
             LIMIT);
+    awaitHealthy();
+  }
+
+  private void awaitHealthy() {
     await()
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(100))
