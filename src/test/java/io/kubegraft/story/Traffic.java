@@ -2,6 +2,8 @@ package io.kubegraft.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubegraft.story.Outages.Endpoint;
+import io.kubegraft.story.Outages.Outage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,16 +13,30 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Application and DNS requests from outside the cluster, from its creation until it is closed.
-/// Closing fails on an outage that no plan of the runs in between has announced.
+/// Requests from outside the cluster to an application, DNS and the control plane endpoint, from
+/// its creation until it is closed. Closing fails on an outage that [Outages] does not expect.
 final class Traffic implements AutoCloseable {
   private final Lab lab;
+  private final Endpoint endpoint;
   private final Path stop;
   private final Set<Path> earlierPlans;
   private final LocalProgram.Running meter;
 
+  /// For a cluster without a load balancer, where kubectl uses the first control plane.
   Traffic(Lab lab, Path scratch) {
+    this(
+        lab,
+        scratch,
+        new Endpoint.OfHost(
+            Lab.HOSTS.stream()
+                .filter(host -> lab.sh(host, "test -e /etc/kubernetes/admin.conf").exit() == 0)
+                .findFirst()
+                .orElseThrow()));
+  }
+
+  Traffic(Lab lab, Path scratch, Endpoint endpoint) {
     this.lab = lab;
+    this.endpoint = endpoint;
     this.stop = scratch.resolve("stop-" + System.nanoTime());
     this.earlierPlans = plans();
     this.meter =
@@ -34,10 +50,11 @@ final class Traffic implements AutoCloseable {
                 "-cp",
                 "target/test-classes",
                 TrafficMeter.class.getName(),
-                stop.toString()));
+                stop.toString(),
+                endpoint.address()));
     try {
       Lab.until(
-          "the shop and DNS respond",
+          "the shop, DNS and the endpoint respond",
           Duration.ofMinutes(2),
           () -> meter.said().contains(TrafficMeter.READY));
     } catch (RuntimeException | AssertionError e) {
@@ -66,22 +83,29 @@ final class Traffic implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /// One failed request is no outage: the hosts share the processors, and may all be late at once.
   @Override
   public void close() {
     LocalProgram.write(stop, "");
-    Set<String> announced =
-        plans().stream()
-            .filter(plan -> !earlierPlans.contains(plan))
-            .flatMap(plan -> Kubegraft.json(LocalProgram.read(plan)).path("impacts").valueStream())
-            .filter(impact -> impact.path("outage").asBoolean())
-            .map(impact -> impact.path("name").asText())
-            .collect(Collectors.toSet());
-    List<String> outages =
-        meter.await().mustBeOk().lines().filter(line -> line.contains("/")).toList();
-    outages.forEach(outage -> System.out.println("failed requests: " + outage));
-    assertThat(outages)
-        .as("outages (service, from, until, failed requests); the plans announced %s", announced)
-        .allMatch(outage -> announced.contains(outage.split(" ", 2)[0]) || outage.endsWith(" 1"));
+    Outages outages =
+        new Outages(
+            plans().stream()
+                .filter(plan -> !earlierPlans.contains(plan))
+                .map(plan -> Kubegraft.json(LocalProgram.read(plan)))
+                .toList(),
+            endpoint);
+    List<Outage> measured =
+        meter
+            .await()
+            .mustBeOk()
+            .lines()
+            .filter(line -> line.contains("/"))
+            .map(Outage::parse)
+            .toList();
+    for (Outage outage : measured) {
+      System.out.println((outages.isExpected(outage) ? "expected outage: " : "OUTAGE: ") + outage);
+    }
+    assertThat(measured)
+        .as("outages that no plan announced, with the endpoint %s", endpoint)
+        .allMatch(outages::isExpected);
   }
 }

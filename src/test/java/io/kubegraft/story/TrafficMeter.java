@@ -6,26 +6,42 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
-/// Sends five requests a second to the shop and to cluster DNS of {@link Traffic}, and prints each
-/// outage as `SERVICE FROM UNTIL FAILED`, with times in epoch milliseconds. It runs in the lab's
-/// network until the file of its argument exists, and for an hour at most.
+/// Sends five requests a second each to the shop, cluster DNS and the control plane endpoint, and
+/// prints each outage as `SERVICE FROM UNTIL FAILED`, with times in epoch milliseconds. Its
+/// arguments are a file and the endpoint. It runs in the lab's network until that file exists, and
+/// for an hour at most.
 ///
-/// Like a load balancer it tries each host's node port: a request fails only if none serves it.
+/// For the shop and DNS it tries each host's node port, like a load balancer: a request fails only
+/// if none serves it. For the endpoint it makes one attempt on a new connection, like kubectl.
 public final class TrafficMeter {
   static final String READY = "measuring";
+  static final String ENDPOINT = "control-plane/endpoint";
 
   private static final int HOSTS = 6;
   private static final int TIMEOUT_MILLIS = 1000;
+
+  /// kubectl waits for a slow API server too.
+  private static final int API_TIMEOUT_MILLIS = 10_000;
+
+  /// Anyone may read it, and it comes from etcd.
+  private static final String API_PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
 
   /// An A query for kubernetes.default.svc.cluster.local.
   private static final byte[] QUERY =
@@ -40,22 +56,23 @@ public final class TrafficMeter {
   }
 
   private final String service;
-  private final Client client;
+  private final BooleanSupplier request;
 
-  /// The host that served last.
-  private int host;
-
-  private TrafficMeter(String service, Client client) {
+  private TrafficMeter(String service, BooleanSupplier request) {
     this.service = service;
-    this.client = client;
+    this.request = request;
   }
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws GeneralSecurityException {
+    URI endpoint = URI.create("https://" + arguments[1]);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, new TrustManager[] {new AnyCertificate()}, null);
     Path stop = Path.of(arguments[0]);
     List<TrafficMeter> meters =
         List.of(
-            new TrafficMeter("default/shop", TrafficMeter::shop),
-            new TrafficMeter("kube-system/coredns", TrafficMeter::dns));
+            new TrafficMeter("default/shop", withFailover(TrafficMeter::shop)),
+            new TrafficMeter("kube-system/coredns", withFailover(TrafficMeter::dns)),
+            new TrafficMeter(ENDPOINT, () -> api(tls, endpoint)));
     long end = System.nanoTime() + Duration.ofHours(1).toNanos();
     BooleanSupplier running = () -> !Files.exists(stop) && System.nanoTime() < end;
     while (running.getAsBoolean() && !meters.stream().allMatch(TrafficMeter::request)) {
@@ -87,25 +104,49 @@ public final class TrafficMeter {
   }
 
   private boolean request() {
-    for (int tried = 0; tried < HOSTS; tried++, host = (host + 1) % HOSTS) {
-      try {
-        if (client.isServedBy(InetAddress.ofLiteral("10.200.70." + (11 + host)))) {
-          return true;
+    return request.getAsBoolean();
+  }
+
+  /// Starts with the host that served last.
+  private static BooleanSupplier withFailover(Client client) {
+    AtomicInteger host = new AtomicInteger();
+    return () -> {
+      for (int tried = 0; tried < HOSTS; tried++, host.incrementAndGet()) {
+        try {
+          if (client.isServedBy(InetAddress.ofLiteral("10.200.70." + (11 + host.get() % HOSTS)))) {
+            return true;
+          }
+        } catch (IOException _) {
+          // The next host may serve it.
         }
-      } catch (IOException _) {
-        // The next host may serve it.
       }
+      return false;
+    };
+  }
+
+  /// A 403 counts as served: a story may revoke anonymous access, which an operator doesn't need.
+  private static boolean api(SSLContext tls, URI endpoint) {
+    try (Socket socket = tls.getSocketFactory().createSocket()) {
+      socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), TIMEOUT_MILLIS);
+      socket.setSoTimeout(API_TIMEOUT_MILLIS);
+      return status(socket, API_PATH).matches(".* (200|403)");
+    } catch (IOException _) {
+      return false;
     }
-    return false;
+  }
+
+  private static String status(Socket socket, String path) throws IOException {
+    socket
+        .getOutputStream()
+        .write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+    return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
   }
 
   private static boolean shop(InetAddress host) throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, 30_080), TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)
-          .endsWith(" 200");
+      return status(socket, "/").endsWith(" 200");
     }
   }
 
@@ -118,6 +159,20 @@ public final class TrafficMeter {
       socket.receive(new DatagramPacket(response, response.length));
       // The low byte of the number of answers.
       return response[7] > 0;
+    }
+  }
+
+  /// The meter sends no credential, and stories rotate the CA while it runs.
+  private static final class AnyCertificate implements X509TrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
     }
   }
 }
