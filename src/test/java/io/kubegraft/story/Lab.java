@@ -24,7 +24,11 @@ final class Lab {
   /// The era that stories take from distribution builds, as the demo does.
   static final String PREBUILT = "1.34";
 
+  /// Names the directory with the add-ons that the lab can't build.
+  static final String ADDONS = "KUBEGRAFT_LAB_ADDONS";
+
   private static final int NO_SUCH_SNAPSHOT = 2;
+  private static final int ADDON_ABSENT = 2;
   private static final String PROGRAM = "lab/lab";
 
   /// A cluster or a release is built when it is first needed.
@@ -47,6 +51,9 @@ final class Lab {
   /// Whether an earlier story has. The lab is reset when it is used next, not before: so the logs
   /// of a failure are still there, and no reset is wasted on a story that needs another cluster.
   private boolean stale = true;
+
+  /// Where the add-ons of the current story came from; empty if it has none.
+  private String addonOrigin = "";
 
   /// Why this machine can host no lab; empty if it can.
   static String reasonsAgainst() {
@@ -106,7 +113,9 @@ final class Lab {
   /// One more host for the story, blank, and of another kind than the lab's plain ones.
   void flavour(String host, String flavour) {
     used.add(host);
-    LocalProgram.run(List.of(program(), "reset", host, "--as", flavour)).mustBeOk();
+    LocalProgram.start(List.of(program(), "reset", host, "--as", flavour), Map.of())
+        .await(BUILD)
+        .mustBeOk();
   }
 
   /// Another machine in the place of one that is lost: blank, and on.
@@ -134,6 +143,46 @@ final class Lab {
         .await(BUILD)
         .mustBeOk();
     return List.of("--artifacts=" + directory, "-e", "@" + directory.resolve("lab.yml"));
+  }
+
+  static Optional<String> addonDirectory() {
+    return Optional.ofNullable(System.getenv(ADDONS)).filter(path -> !path.isEmpty());
+  }
+
+  /// Adds add-ons to a directory for `create`. It boots no host, so call it first.
+  void importAddons(Path directory, String... addons) {
+    addonOrigin = runImport(directory, addons).mustBeOk().strip();
+  }
+
+  /// The same for an optional add-on. One that is present must be intact.
+  boolean importAddonIfPresent(Path directory, String addon) {
+    addonOrigin = "without " + addon;
+    if (addonDirectory().isEmpty()) {
+      return false;
+    }
+    LocalProgram.Ended imported = runImport(directory, addon);
+    if (imported.exit() == ADDON_ABSENT) {
+      return false;
+    }
+    addonOrigin = imported.mustBeOk().strip();
+    return true;
+  }
+
+  private static LocalProgram.Ended runImport(Path directory, String... addons) {
+    List<String> command =
+        List.of(PROGRAM, "import", addonDirectory().orElseThrow(), directory.toString());
+    return LocalProgram.run(List.of(Kubegraft.words(command, addons)));
+  }
+
+  /// Returns it once, for the story's record.
+  String takeAddonOrigin() {
+    String origin = addonOrigin;
+    addonOrigin = "";
+    return origin;
+  }
+
+  void withoutCluster(String minor) {
+    begin("--made-by", "nobody", "--kubernetes", minor);
   }
 
   /// Six blank hosts.

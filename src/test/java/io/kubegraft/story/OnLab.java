@@ -27,8 +27,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
-/// Gives a {@link Story} the lab, keeps the logs of a failure, and with `-Dkubegraft.record=true`
-/// adds its result to the {@link StoryResults}. Where the machine can't host a lab, stories are
+/// Gives a {@link Story} the lab, keeps the logs of a failure, and with `-Dkubegraft.record=FILE`
+/// adds its result to those {@link StoryResults}. Where the machine can't host a lab, stories are
 /// skipped with the reasons; with `KUBEGRAFT_LAB=required` they fail.
 final class OnLab
     implements ExecutionCondition,
@@ -42,6 +42,9 @@ final class OnLab
   private static final ExtensionContext.Namespace OURS =
       ExtensionContext.Namespace.create(OnLab.class);
 
+  /// Lists the stories that lack their add-ons, so `./test` does not report a pass.
+  private static final Path NOT_RUN = Path.of("target/failsafe-reports/not-run");
+
   /// Read once: later commits are not what was built.
   private static final Optional<String> COMMIT = Checkout.CURRENT.commit();
 
@@ -53,6 +56,13 @@ final class OnLab
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    if (context.getRequiredTestClass().getAnnotation(Story.class).needsAddons()
+        && Lab.addonDirectory().isEmpty()) {
+      String reason = name(context) + " needs " + Lab.ADDONS + "; see lab/README.md#real-add-ons";
+      System.out.println("Not run: " + reason);
+      LocalProgram.append(NOT_RUN, reason + "\n");
+      return disabled(reason);
+    }
     return failed && isOrdered(context)
         ? disabled("it builds on a test that has failed")
         : enabled("");
@@ -147,15 +157,15 @@ final class OnLab
                 context.getRequiredTestClass(), Test.class, HierarchyTraversalMode.TOP_DOWN)
             .size();
     boolean passed = !failed && context.getExecutionException().isEmpty();
+    String addons = held(context).there().map(Lab::takeAddonOrigin).orElse("");
+    String results = System.getProperty("kubegraft.record");
     // A run of only some of the tests can show a failure, but not a pass.
-    if (Boolean.getBoolean("kubegraft.record")
-        && held(context).there().isPresent()
-        && (!passed || testsPassed == tests)) {
-      record(name(context), passed);
+    if (results != null && held(context).there().isPresent() && (!passed || testsPassed == tests)) {
+      record(Path.of(results), name(context), passed, addons);
     }
   }
 
-  private void record(String story, boolean passed) {
+  private void record(Path results, String story, boolean passed, String addons) {
     if (COMMIT.isEmpty()
         || !Checkout.CURRENT.changesSince(COMMIT.get()).equals(Optional.of(List.of()))) {
       System.out.println(
@@ -163,7 +173,7 @@ final class OnLab
       return;
     }
     Instant now = Instant.now();
-    new StoryResults(Checkout.CURRENT)
+    new StoryResults(Checkout.CURRENT, results)
         .add(
             new StoryResults.Result(
                 story,
@@ -171,7 +181,8 @@ final class OnLab
                 Checkout.CURRENT.version(),
                 COMMIT.get(),
                 Duration.between(started, now).toSeconds(),
-                now.truncatedTo(ChronoUnit.SECONDS)));
+                now.truncatedTo(ChronoUnit.SECONDS),
+                addons));
   }
 
   /// Its tests are the chapters of one story.

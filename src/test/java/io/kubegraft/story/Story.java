@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
   int minutes();
 
   /// A regular expression: it is found in the paths of the files whose changes concern the story.
-  /// Empty for the chains, which run for every commit.
+  /// Empty for the chains, which every file concerns.
   String covers() default "";
+
+  /// Whether it needs the images in `KUBEGRAFT_LAB_ADDONS`. Without them it is reported as not run.
+  boolean needsAddons() default false;
 }

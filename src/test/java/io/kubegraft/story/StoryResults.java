@@ -8,18 +8,30 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// The tracked file with the latest result of each story, and the rule for when a result counts.
-record StoryResults(Checkout checkout) {
+/// A file with the latest result of each story, and the rule for when a result counts.
+record StoryResults(Checkout checkout, Path file) {
   static final String FILE = ".ci/stories.tsv";
-  private static final String HEADER = "story\tresult\tversion\tcommit\tseconds\tfinished";
+  private static final String HEADER = "story\tresult\tversion\tcommit\tseconds\tfinished\tadd-ons";
 
+  /// The tracked results, which a release needs.
+  StoryResults(Checkout checkout) {
+    this(checkout, checkout.root().resolve(FILE));
+  }
+
+  /// @param addons where the story's add-on images came from; empty if it has none
   record Result(
-      String story, boolean passed, String version, String commit, long seconds, Instant finished) {
-    private static Result parse(String line) {
+      String story,
+      boolean passed,
+      String version,
+      String commit,
+      long seconds,
+      Instant finished,
+      String addons) {
+    private static Result parse(Path file, String line) {
       if (!line.matches(
-          "\\w+\t(passed|failed)\t[0-9.]+\t[0-9a-f]{7,40}\t\\d{1,9}\t[-0-9]{10}T[:0-9]{8}Z")) {
+          "\\w+\t(passed|failed)\t[0-9.]+\t[0-9a-f]{7,40}\t\\d{1,9}\t[-0-9]{10}T[:0-9]{8}Z(\t[^\t]+)?")) {
         throw new IllegalArgumentException(
-            "%s has a line that is not a result: %s\nNext: delete that line".formatted(FILE, line));
+            "%s has a line that is not a result: %s\nNext: delete that line".formatted(file, line));
       }
       String[] fields = line.split("\t");
       return new Result(
@@ -28,12 +40,16 @@ record StoryResults(Checkout checkout) {
           fields[2],
           fields[3],
           Long.parseLong(fields[4]),
-          Instant.parse(fields[5]));
+          Instant.parse(fields[5]),
+          fields.length > 6 ? fields[6] : "");
     }
 
     private String line() {
-      return "%s\t%s\t%s\t%s\t%s\t%s\n"
-          .formatted(story, passed ? "passed" : "failed", version, commit, seconds, finished);
+      return "%s\t%s\t%s\t%s\t%s\t%s\t%s"
+              .formatted(
+                  story, passed ? "passed" : "failed", version, commit, seconds, finished, addons)
+              .strip()
+          + "\n";
     }
   }
 
@@ -41,8 +57,8 @@ record StoryResults(Checkout checkout) {
   Map<String, Result> latest() {
     return (Files.exists(file()) ? LocalProgram.read(file()) : "")
         .lines()
-        .filter(line -> !line.isBlank() && !line.equals(HEADER))
-        .map(Result::parse)
+        .filter(line -> !line.isBlank() && !line.startsWith("story\t"))
+        .map(line -> Result.parse(file, line))
         .collect(
             Collectors.toMap(
                 Result::story,
@@ -76,9 +92,5 @@ record StoryResults(Checkout checkout) {
                 .findFirst()
                 .map(path -> path + " changed after " + result.commit()))
         .orElse(Optional.of(result.commit() + " is not in this branch's history"));
-  }
-
-  private Path file() {
-    return checkout.root().resolve(FILE);
   }
 }

@@ -113,6 +113,53 @@ class StoryResultsTest {
     assertThatThrownBy(this::pending).hasMessageContainingAll(StoryResults.FILE, "EtcdIT passed");
   }
 
+  @Test
+  void aResultKeepsTheOriginOfItsAddons() {
+    assertThat(results.latest().values())
+        .extracting(StoryResults.Result::addons)
+        .containsExactly("", "kubegraft fetch; a@1", "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "src/main/graft/StackedJoin.java, false, 'AddWorkerIT,KubeadmChainIT'",
+    "src/main/layout/A.java, true, KubesprayChainIT",
+    "src/main/run/A.java, true, 'AddWorkerIT,KubeadmChainIT'",
+    "src/main/run/A.java, false, KubesprayChainIT",
+    "src/test/layout/ATest.java, true, 'AddWorkerIT,KubeadmChainIT'"
+  })
+  void theChangedFilesSelectTheChainOrElseTheOlderPassDoes(
+      String path, boolean kubeadmIsBuilt, String stories) throws IOException {
+    ran("KubeadmChainIT", true, 1);
+    ran("KubesprayChainIT", true, 2);
+    write(path, "changed");
+
+    assertThat(selection(kubeadmIsBuilt).stories()).isEqualTo(stories);
+  }
+
+  @Test
+  void aChangeSelectsAChainOnlyUntilThatChainPasses() throws IOException {
+    ran("KubeadmChainIT", true, 1);
+    ran("KubesprayChainIT", true, 2);
+    write("src/main/graft/StackedJoin.java", "");
+    commit();
+    ran("KubeadmChainIT", true, 3);
+
+    assertThat(selection(true).chain()).isEqualTo(ChainSelection.Chain.KUBESPRAY);
+  }
+
+  @Test
+  void aCheckoutWithoutHistoryGetsAChain() throws IOException {
+    ran("KubesprayChainIT", true, 2);
+    Files.move(root.resolve(".git"), root.resolve("history"));
+
+    assertThat(selection(true).chain()).isEqualTo(ChainSelection.Chain.KUBESPRAY);
+  }
+
+  private ChainSelection.Choice selection(boolean kubeadmIsBuilt) {
+    return new ChainSelection(checkout, List.of(results), kubeadmIsBuilt).choose();
+  }
+
   private String pending() {
     return STORIES.stream()
         .filter(story -> results.whyPending(story).isPresent())
@@ -128,7 +175,8 @@ class StoryResultsTest {
             checkout.version(),
             checkout.commit().orElseThrow(),
             60,
-            Instant.ofEpochSecond(second)));
+            Instant.ofEpochSecond(second),
+            story.equals("EtcdIT") ? "kubegraft fetch; a@1" : ""));
   }
 
   private void commit() {

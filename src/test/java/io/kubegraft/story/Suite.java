@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Lists the stories of a shard for `./test`, one per line, with tabs between the fields: `NAME
-/// pending REASON` or `NAME passed COMMIT SECONDS`. Its arguments are K and N.
+/// pending REASON` or `NAME passed COMMIT SECONDS [ADD-ONS]`. Its arguments are K and N.
 final class Suite {
   private Suite() {}
 
@@ -30,7 +30,10 @@ final class Suite {
         .map(reason -> "pending\t" + reason)
         .or(() ->
             Optional.ofNullable(results.latest().get(story.name()))
-                .map(result -> "passed\t" + result.commit() + "\t" + result.seconds()))
+                .map(result ->
+                    "passed\t%s\t%d\t%s"
+                        .formatted(result.commit(), result.seconds(), result.addons())
+                        .strip()))
         .orElseThrow();
   }
 

@@ -46,7 +46,11 @@ final class VirtualAddress implements AutoCloseable {
 
   /// Control planes that have the address now.
   List<String> holders(String... hosts) {
-    return List.of(hosts).stream()
+    return holders(lab, List.of(hosts));
+  }
+
+  static List<String> holders(Lab lab, List<String> hosts) {
+    return hosts.stream()
         .filter(host -> !lab.must(host, "ip -o addr show to " + ADDRESS).isBlank())
         .toList();
   }
