@@ -12,7 +12,11 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts that are away while the cluster changes: one comes back and catches up, one never does.
-@Story(minutes = 7, covers = "Repairs|Drifts|Outdated|Followers|/disk.sh")
+@Story(
+    minutes = 9,
+    covers =
+        "Repairs|Drifts|Outdated|Followers|/disk.sh|DerivedReader|StatusReading|StatusCommand"
+            + "|SurroundingsReader")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AbsentHostsIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

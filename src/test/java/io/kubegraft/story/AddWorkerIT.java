@@ -22,8 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The seed of it all: one line more in the inventory, and k8s-node6 is in service. And out again.
 @Story(
-    minutes = 4,
-    covers = "graft/node/|graft/join/|graft/host/|graft/image/Image|NodeSteps|/model.sh")
+    minutes = 3,
+    covers =
+        "graft/node/|graft/join/|graft/host/|NodeSteps|/model.sh|graft/image/|operation/grow/"
+            + "|plan/grow/|plan/node/|plan/role/|ModelProbe|NodeSetupProbe|node-setup.sh|ImageProbe"
+            + "|/images.sh|KubeletProbe|/kubelet.sh|BootstrapTokens|/Nodes.java|NodePods|ImagePulls"
+            + "|/extra.sh|/owners.sh|/patches.sh|/linked.sh|NeededImages|WorkFactory|GrowingOptions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AddWorkerIT {
   private static final String INVENTORY = "examples/2-add-worker.ini";

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Every command that we advise and that only reads runs as it is shown, from where kubegraft runs:
 /// it is found, its options are known, and what it needs (certificates, kubeconfig) is there.
-@Story(minutes = 2, covers = "problem/|EtcdCommands")
+@Story(minutes = 2, covers = "problem/|EtcdCommands|cli/Problems")
 class AdvisedReadsIT {
   private static final String LITERAL = "((?:\"(?:[^\"\\\\]|\\\\.)*\"\\s*\\+?\\s*)+)";
   private static final Pattern ON =

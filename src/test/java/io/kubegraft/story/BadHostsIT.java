@@ -10,7 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts and clusters that are not as they should be: refused or left out, with what was found and
 /// what to do, and nothing changed.
-@Story(minutes = 3, covers = "plan/host/|/probe.sh|Admission")
+@Story(
+    minutes = 3,
+    covers =
+        "plan/host/|/probe.sh|Admission|HostProbe|ProbeAnswer|observe/host/Answer|DiskProbe"
+            + "|/room.sh|/reads.sh|/runtime-kind.sh|Reachability")
 class BadHostsIT {
   @TempDir Path state;
   @TempDir Path folder;

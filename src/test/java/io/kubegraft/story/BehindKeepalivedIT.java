@@ -10,9 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// A cluster of kubeadm whose API has a virtual address: keepalived moves it between the control
 /// planes, and a haproxy on each leads to all API servers.
 @Story(
-    minutes = 11,
+    minutes = 16,
     covers =
-        "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|[Vv]rrp|/front|keepalived.sh|^lab/.*keepalived|VirtualAddress")
+        "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|[Vv]rrp|/front|keepalived.sh"
+            + "|^lab/.*keepalived|VirtualAddress")
 class BehindKeepalivedIT {
   private static final String[] CONTROL_PLANES = {"k8s-node1", "k8s-node2", "k8s-node3"};
 

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A webhook that fails closed, and that nobody can reach, keeps every new pod away. The wait says
 /// so while it waits, and goes on when the webhook is gone.
-@Story(minutes = 1, covers = "PodTrouble|NodeProof|Webhooks")
+@Story(
+    minutes = 2,
+    covers = "PodTrouble|NodeProof|Webhooks|/Pods.java|PodReader|PodPages|Warnings|WaitReason")
 class BlockedPodsIT {
   private static final String WEBHOOK =
       """

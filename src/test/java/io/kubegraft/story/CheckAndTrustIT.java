@@ -12,7 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What is done with hosts before they are anybody's.
-@Story(minutes = 1, covers = "CheckCommand|TrustCommand|remote/|/mend.sh")
+@Story(
+    minutes = 1,
+    covers =
+        "CheckCommand|TrustCommand|remote/|/mend.sh|operation/check/|cli/login/|HostLogins"
+            + "|HostAccess")
 class CheckAndTrustIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Workers as clusters in clouds have them: the kubelet takes the node's name from its host, and
 /// asks the cluster for the certificate that it serves with.
-@Story(minutes = 1, covers = "ServingCertificate|ServingRequest|KubeletEnv|KubeletStart")
+@Story(
+    minutes = 1,
+    covers = "ServingCertificate|ServingRequest|KubeletEnv|KubeletStart|SigningRequests")
 class CloudDonorIT {
   @TempDir Path state;
 

@@ -14,7 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The host is fit, and the cluster can't take it: the plan says so, and its advice opens the way.
-@Story(minutes = 2, covers = "ClusterAdmission|PodAddresses|ProviderId|KubeletAccess|DryRuns")
+@Story(
+    minutes = 3,
+    covers =
+        "ClusterAdmission|PodAddresses|ProviderId|KubeletAccess|DryRuns|PodNetworkReader"
+            + "|/Writes|KubeApi|FromApi|/Pages|AskedToWait|observe/call/")
 class ClusterLimitsIT {
   private static final String WORKER = "examples/2-add-worker.ini";
   private static final String DONOR = "k8s-node4";

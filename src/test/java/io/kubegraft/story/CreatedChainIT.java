@@ -18,9 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The life of a cluster that kubegraft creates, with Flannel and encrypted Secrets.
 @Story(
-    minutes = 25,
+    minutes = 28,
     covers =
-        "/create/|/layout/|/Setting|Artifact|Creat|Installation|lab/lib/artifacts|lab/make/addons")
+        "/create/|/layout/|/Setting|Artifact|Creat|Installation|lab/lib/artifacts"
+            + "|lab/make/addons|/creation.sh|operation/fetch/|/reset/|ResetCommand"
+            + "|observe/api/Releases")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CreatedChainIT {
   private static final String START = "examples/1-start.ini";

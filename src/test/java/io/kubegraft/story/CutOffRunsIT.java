@@ -12,7 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kill it at any moment, and run it again: it goes on from what it sees.
-@Story(minutes = 5, covers = "ClusterLock|Locking|Interruption|Runner|graft/copy/")
+@Story(
+    minutes = 6,
+    covers =
+        "ClusterLock|Locking|Interruption|Runner|graft/copy/|kubegraft/run/"
+            + "|kubegraft/session/|kubegraft/time/|Leases|ServerTime")
 class CutOffRunsIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -9,8 +9,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The only member of etcd has corrupt data, and a snapshot is there.
 @Story(
-    minutes = 3,
-    covers = "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh|/etcd-corruption.sh")
+    minutes = 5,
+    covers =
+        "plan/recovery/|SnapshotRestore|EtcdSnapshot|/remains.sh|/etcd-corruption.sh"
+            + "|RemainsProbe|CorruptionProbe|/snapshot-tool.sh|operation/recover/")
 class DataLostIT {
   @TempDir Path state;
   @TempDir Path folder;

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// runs): each is taken as it is, mended, or refused with words. `lab/flavours` has one folder for
 /// each.
 @Story(
-    minutes = 9,
-    covers = "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets|^lab/.*flavour")
+    minutes = 11,
+    covers =
+        "plan/host/|graft/host/|remote/|HostDns|PackageInstall|[Pp]ackets|^lab/.*flavour"
+            + "|PackageProbe|/packages.sh|/available.sh|apt-install.sh|package-user.sh|DnsProbe")
 class FlavoursIT {
   private static final String BY_SUDO =
       " ansible_user=operator ansible_become=true ansible_become_password=operator";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// kubegraft on somebody's desk: with the hosts far away, or each behind a forwarded port on
 /// 127.0.0.1, as virtual machines are. That address is the way to a host, and says nothing of who
 /// it is.
-@Story(minutes = 3, covers = "graft/copy/|CopyWays|remote/|slow-link")
+@Story(minutes = 5, covers = "graft/copy/|CopyWays|remote/|slow-link|DeskView")
 class FromADeskIT {
   /// Of some 380 MB that a new worker gets.
   private static final long HARDLY_ANYTHING = 3_000_000;

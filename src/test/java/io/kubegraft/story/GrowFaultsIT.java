@@ -13,7 +13,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Growing etcd first and control planes after it, with everything going wrong on the way.
-@Story(minutes = 7, covers = "graft/etcd/|Guard|Watch|EtcdLane|CutOffRun.java")
+@Story(
+    minutes = 10,
+    covers =
+        "graft/etcd/|Guard|Watch|EtcdLane|CutOffRun.java|graft/step/|observe/etcd/|ProbedApi"
+            + "|ProbedEtcd|observe/Probed|ServerProbes|SingleServer|observe/Reply|Timeouts"
+            + "|RequiredServers")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowFaultsIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");

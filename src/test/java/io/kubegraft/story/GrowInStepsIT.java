@@ -12,7 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The operator's own way: a worker, then two control planes, then two etcd members, one inventory
 /// edit at a time.
-@Story(minutes = 7, covers = "graft/controlplane/|plan/controlplane/|plan/etcd/")
+@Story(
+    minutes = 9,
+    covers =
+        "graft/controlplane/|plan/controlplane/|plan/etcd/|ControlPlaneProbe"
+            + "|/control-plane.sh|ControlPlaneKeys|/control-plane-keys.sh|EtcdProbe|/etcd.sh"
+            + "|/etcd-keys.sh|/etcd-credentials.sh|EncryptionFile|KubeadmConfig|/apiserver-flag.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowInStepsIT {
   private static final List<String> CONTROL_PLANES = List.of("k8s-node1", "k8s-node2", "k8s-node3");

@@ -9,7 +9,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Control planes and etcd grow from one to three, ended without warning at many moments, and begun
 /// again each time from another state folder.
-@Story(minutes = 5, covers = "JoinControlPlaneNode|BegunJoin|ApiServerUpdate|Learner|Grafting")
+@Story(
+    minutes = 6,
+    covers =
+        "JoinControlPlaneNode|BegunJoin|ApiServerUpdate|Learner|Grafting|graft/step/"
+            + "|WorkFactory|kubegraft/run/|session/Change|plan/step/")
 class KilledEverywhereIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");
   private static final List<String> NEW = List.of("k8s-node2", "k8s-node3");

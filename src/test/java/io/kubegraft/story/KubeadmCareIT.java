@@ -1,7 +1,11 @@
 package io.kubegraft.story;
 
 /// The story of care with etcd in pods.
-@Story(minutes = 15, covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/")
+@Story(
+    minutes = 16,
+    covers =
+        "[bB]ackup|Restore|Defrag|Rebuild|plan/store/|observe/etcd/|MemberProbe|/member.sh"
+            + "|Rollback|DetachedScript|detached.sh")
 class KubeadmCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

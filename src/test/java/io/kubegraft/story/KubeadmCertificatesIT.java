@@ -4,7 +4,15 @@ import java.nio.file.Path;
 
 /// The story of certificates with one control plane, etcd in its pod, and an inventory whose groups
 /// have names of their own.
-@Story(minutes = 8, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
+@Story(
+    minutes = 10,
+    covers =
+        "Certs|CertificateProbe|credential\\.sh|credentials\\.sh|certificates\\.sh"
+            + "|cluster/certificates/|cli/certificates/|operation/certificates/CertificateHosts"
+            + "|IssueKubeconfig|certificates/Certificate|certificates/Programs|ServerRestart"
+            + "|Elsewhere|SigningAsked|Reissue|certificates/Workers|certificates/Renew"
+            + "|certificates/Due|Loopback|ReturningNodes|Reviv|Handshake|ServedCertificate|Rollback"
+            + "|graft/step/StaticPod|resources/.*/certificates/")
 class KubeadmCertificatesIT extends CertificateStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

@@ -11,7 +11,15 @@ import org.junit.jupiter.api.Test;
 
 /// The story of rotations with one control plane and etcd in its pod, with runs that are killed;
 /// and with a CA that ends, and one whose key is elsewhere.
-@Story(minutes = 18, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+@Story(
+    minutes = 25,
+    covers =
+        "Rotat|certificates/Ca[A-Z]|certificates/Certificate|certificates/Programs"
+            + "|ServerRestart|Elsewhere|SigningAsked|Reissue|certificates/Workers|Extension|Reviv"
+            + "|Rounds|PodRestarts|PodEvictions|KeyTurn|LongerCas|NewKeys|Reencryption|RootCa"
+            + "|SuccessorKey|TokenSigning|certificates/Trust|HostTrust|SharedKey|AccountTokens"
+            + "|StoredObjects|TlsSecrets|certificates\\.sh|shared-key\\.sh|/trusts.sh"
+            + "|resources/.*/certificates/")
 class KubeadmRotationIT extends RotationStory {
 
   private static final String OFF = "k8s-node5";

@@ -18,9 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// A hand-edited kubeadm cluster with three control planes, packages and etcd in pods goes from
 /// 1.34 to 1.35, and its etcd from 3.5 to 3.6. The binaries come from a mirror.
 @Story(
-    minutes = 15,
+    minutes = 26,
     covers =
-        "Upgrade|PodProgram|KubeProxy|Losses|KeptKubeletConfig|KubeadmPermission|SecondManifests|release/|ReleaseMirror|HandEdits")
+        "Upgrade|PodProgram|KubeProxy|Losses|KeptKubeletConfig|KubeadmPermission"
+            + "|SecondManifests|release/|ReleaseMirror|HandEdits|graft/step/|StaticPod"
+            + "|ManifestProbe|/manifests.sh|api/Rollout|CoreDns|operation/upgrade/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubeadmUpgradeIT {
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node2", "k8s-node3");

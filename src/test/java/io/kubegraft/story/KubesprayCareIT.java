@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 
 /// The story of care with etcd as a service.
 @Story(
-    minutes = 12,
-    covers = "[bB]ackup|Restore|Defrag|Rebuild|plan/store/|StoreComparison|LastCompaction")
+    minutes = 22,
+    covers =
+        "[bB]ackup|Restore|Defrag|Rebuild|plan/store/|StoreComparison|LastCompaction"
+            + "|observe/etcd/|operation/defrag/|StoreSurvey|Rollback|DetachedScript|detached.sh")
 class KubesprayCareIT extends CareStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

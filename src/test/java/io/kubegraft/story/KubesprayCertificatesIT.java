@@ -6,7 +6,15 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// The story of certificates with three control planes, and etcd as a service.
-@Story(minutes = 12, covers = "[cC]ertificates/|Certs|credential\\.sh|certificates\\.sh")
+@Story(
+    minutes = 26,
+    covers =
+        "Certs|CertificateProbe|credential\\.sh|credentials\\.sh|certificates\\.sh"
+            + "|cluster/certificates/|cli/certificates/|operation/certificates/CertificateHosts"
+            + "|IssueKubeconfig|certificates/Certificate|certificates/Programs|ServerRestart"
+            + "|Elsewhere|SigningAsked|Reissue|certificates/Workers|certificates/Renew"
+            + "|certificates/Due|Loopback|ReturningNodes|Reviv|Handshake|ServedCertificate|Rollback"
+            + "|graft/step/StaticPod|resources/.*/certificates/")
 class KubesprayCertificatesIT extends CertificateStory {
   @Override
   void begin(Lab lab, Kubegraft kubegraft) {

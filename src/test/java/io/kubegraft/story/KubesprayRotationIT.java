@@ -11,7 +11,15 @@ import org.junit.jupiter.api.Test;
 
 /// The story of rotations with three control planes and etcd as a service, while clients are
 /// served.
-@Story(minutes = 25, covers = "[cC]ertificates/|Certs|Rotat|certificates\\.sh|shared-key\\.sh")
+@Story(
+    minutes = 46,
+    covers =
+        "Rotat|certificates/Ca[A-Z]|certificates/Certificate|certificates/Programs"
+            + "|ServerRestart|Elsewhere|SigningAsked|Reissue|certificates/Workers|Extension|Reviv"
+            + "|Rounds|PodRestarts|PodEvictions|KeyTurn|LongerCas|NewKeys|Reencryption|RootCa"
+            + "|SuccessorKey|TokenSigning|certificates/Trust|HostTrust|SharedKey|AccountTokens"
+            + "|StoredObjects|TlsSecrets|certificates\\.sh|shared-key\\.sh|/trusts.sh"
+            + "|resources/.*/certificates/")
 class KubesprayRotationIT extends RotationStory {
 
   @BeforeAll

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// On a cluster of kubeadm, workloads with the names of its components run on a control plane, and
 /// logins have a proxy.
-@Story(minutes = 6, covers = "/processes.sh|/etcd-kind.sh|PodProxies")
+@Story(
+    minutes = 7,
+    covers = "/processes.sh|/etcd-kind.sh|PodProxies|HostPodsProbe|/host-pods.sh|UnshownApiServers")
 class NamesakesIT {
   private static final String FIRST = "k8s-node1";
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A pod network that keeps its data in etcd follows a new worker, new members and removed members.
-@Story(minutes = 5, covers = "NetworkStore|EndpointLists|/network-certificate.sh")
+@Story(minutes = 2, covers = "NetworkStore|EndpointLists|/network-certificate.sh")
 class NetworkInEtcdIT {
   private static final String TEMPLATE = "/etc/cni/net.d/calico.conflist.template";
   private static final List<String> THREE = List.of("k8s-node1", "k8s-node4", "k8s-node5");

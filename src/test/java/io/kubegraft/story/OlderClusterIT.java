@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster that the Kubespray of June 2023 built, with Kubernetes 1.26.6 and etcd 3.5.6: it grows
 /// by the example inventories, is backed up, restored and renewed, and is upgraded to 1.30.
-@Story(minutes = 25, covers = "ManifestUpgrade|/render-manifests.sh|RenewalSlot|host-2023")
+@Story(minutes = 26, covers = "ManifestUpgrade|/render-manifests.sh|RenewalSlot|host-2023")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OlderClusterIT {
   private static final String GROWN = "examples/4-add-etcd.ini";

@@ -14,8 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// A worker joins while one of three control planes is down: the first, which ConfigMap
 /// cluster-info names.
 @Story(
-    minutes = 4,
-    covers = "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/|snapshots.sh|GrownSnapshot")
+    minutes = 6,
+    covers =
+        "CoordinatorSearch|LiveVitals|ApiSoundness|graft/join/|snapshots.sh|GrownSnapshot"
+            + "|LiveCluster|OutageException")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneDownIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clusters unlike the lab's usual one: of a single node, and of a plain `kubeadm init`.
-@Story(minutes = 13, covers = "FirstWorker|Stacked|Endpoint|LocalProxy")
+@Story(minutes = 18, covers = "FirstWorker|Stacked|Endpoint|LocalProxy|NameProbe|InventoryCommand")
 class OtherClustersIT {
   private static final String BUSYBOX = "docker.io/library/busybox:1.35";
   private static final String POD =

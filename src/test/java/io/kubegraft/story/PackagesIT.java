@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Each package is installed on a host of the lab, and a user who is not root plans a worker with
 /// it, and with a clone. They all have the same jars, so only the .deb and the example pipelines
 /// add the worker. Then the .deb and the clone each create a cluster, and grow it.
-@Story(minutes = 12, covers = "^dist/|^kubegraft$|^pom.xml|^examples/pipelines/")
+@Story(minutes = 15, covers = "^dist/|^kubegraft$|^pom.xml|^examples/pipelines/")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PackagesIT {
   private static final Path DIST = Path.of("target/dist");

@@ -12,7 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster that was made in a shell with a proxy gets an endpoint. Nobody answers at the proxy's
 /// address, so a program that asks it stands still.
-@Story(minutes = 2, covers = "Detours|NoProxy|proxied.sh|hosts-template.sh")
+@Story(
+    minutes = 2,
+    covers =
+        "Detours|NoProxy|proxied.sh|hosts-template.sh|ProxiedProbe|HostsTemplate"
+            + "|ProxyVariables")
 class ProxiedEndpointIT {
   private static final String NAME = "k8s-api.local";
   private static final String PROXY = "HTTPS_PROXY=http://127.0.0.1:9 NO_PROXY=10.0.0.0/8";

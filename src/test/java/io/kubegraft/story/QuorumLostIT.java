@@ -15,7 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two of three hosts are switched off, and with them etcd's quorum: what is said then, that it
 /// goes on when one of them is back, and that the third goes on alone when they are lost for good.
-@Story(minutes = 9, covers = "plan/recovery/|OutageAdvice|LoneMember|ApiServerFollow")
+@Story(
+    minutes = 15,
+    covers =
+        "plan/recovery/|OutageAdvice|LoneMember|ApiServerFollow|operation/recover/"
+            + "|observe/etcd/|HostLocks|HostLeaseStore")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class QuorumLostIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

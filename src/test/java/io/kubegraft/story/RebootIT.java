@@ -14,7 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three control planes with etcd and three workers reboot. The kubeadm chain reboots a single
 /// control plane with etcd in its pod.
-@Story(minutes = 7, covers = "[rR]eboot")
+@Story(
+    minutes = 6,
+    covers =
+        "[rR]eboot|/rolling/|RollingSurvey|BootProbe|/boot.sh|UptimeProbe|/uptimes.sh"
+            + "|ApiPodsReader|OwnMaps|DetachedScript|detached.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RebootIT {
   @TempDir static Path here;

@@ -16,7 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `reconfigure` on a cluster with one control plane: every kind of setting on both cluster types,
 /// bad input, and the rollback timer.
-@Story(minutes = 20, covers = "/reconfigure/|/settings/|config\\.sh")
+@Story(
+    minutes = 21,
+    covers =
+        "/reconfigure/|/settings/|config\\.sh|graft/step/|/rolling/|ConfigProbe|/settings.sh"
+            + "|ConfigMaps|ReconfigureCommand")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReconfigureIT {
   private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A worker gets a new OS under its old name and address, on hosts whose sshd prohibits forwarding.
-@Story(minutes = 3, covers = "NodeDiagnosis|Rejoin|NodeHealth|/node-health.sh|Dialer")
+@Story(minutes = 4, covers = "NodeDiagnosis|Rejoin|NodeHealth|/node-health.sh|Dialer")
 class ReinstalledIT {
   private static final String INVENTORY = "examples/2-add-worker.ini";
   private static final String WORKER = "k8s-node6";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A restore and a rotation that an earlier release began are resumed. That release is built from
 /// the repository's history, so what it leaves on the hosts and in the cluster is real.
-@Story(minutes = 10, covers = "Restore|restore-all|MemberData|member-data|Rotat|Rounds|trust\\.sh")
+@Story(minutes = 6, covers = "Restore|restore-all|MemberData|member-data|Rotat|Rounds|trust\\.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleasedResumeIT {
 

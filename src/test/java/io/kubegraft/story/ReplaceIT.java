@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Hosts take the place of others: of the first control plane while it is well, and of one that is
 /// dead, under its old name.
-@Story(minutes = 8, covers = "Replac[ei]|JoinedPlans|PredictedState")
+@Story(minutes = 9, covers = "Replac[ei]|JoinedPlans|PredictedState")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplaceIT {
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");

@@ -9,7 +9,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Three machines go from one control plane to three and back, while an application without a
 /// PodDisruptionBudget serves requests.
-@Story(minutes = 12, covers = "Promotion|Demotion|RoleChange|WorkerMark|/role.sh")
+@Story(
+    minutes = 10,
+    covers =
+        "Promotion|Demotion|RoleChange|WorkerMark|/role.sh|Rollback|graft/step/ManagedFile"
+            + "|graft/step/StaticPod")
 class RolesIT {
   private static final List<String> ONE = List.of("k8s-node1");
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");

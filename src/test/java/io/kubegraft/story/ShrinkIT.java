@@ -18,7 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster of three control planes and three members is back at one of each: the first control
 /// plane, to which everything pointed, is among those that leave.
-@Story(minutes = 3, covers = "Removal|Leaving|Cleaning|/clean.sh|/pod-routes.sh|NodeDeletion")
+@Story(
+    minutes = 7,
+    covers =
+        "Removal|Leaving|Cleaning|/clean.sh|/pod-routes.sh|NodeDeletion|operation/remove/"
+            + "|RemoveCommand|TiesProbe|/ties.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShrinkIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";

@@ -12,7 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Workers that a site has added things to, and a new host without a name whose packages lie behind
 /// a proxy: what its siblings have, it gets, or the plan names it.
-@Story(minutes = 2, covers = "Sibling|/site.sh|/contents.sh|Brought|DeferredPackages")
+@Story(
+    minutes = 2,
+    covers =
+        "Sibling|/site.sh|/contents.sh|Brought|DeferredPackages|ContentsProbe|SiteLines"
+            + "|KeptLines|Fingerprint")
 class SiblingsIT {
   private static final String NODE = "k8s-node6";
   private static final String PASSWORD = "pr0xy-pa55";

@@ -17,9 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// kills, has its first control plane replaced, and shrinks. Kubernetes' own tests judge before and
 /// after the growth.
 @Story(
-    minutes = 30,
+    minutes = 40,
     covers =
-        "Upgrade|plan/upgrade/|ServiceProgram|V2|Containerd|containerd-|HostDns|PodProxies|Registries|/site.sh|story/Site|[Ss]tag|Replac|^lab/.*site|^lab/.*conformance|e2e.sh")
+        "Upgrade|plan/upgrade/|ServiceProgram|V2|Containerd|containerd-|HostDns|PodProxies"
+            + "|Registries|/site.sh|story/Site|[Ss]tag|Replac|^lab/.*site|^lab/.*conformance|e2e.sh"
+            + "|graft/step/|graft/image/|operation/upgrade/|ApiUseReader|FetchFromNode|FetchCommand")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SiteIT {
   private static final String GROWN = "examples/4-add-etcd.ini";

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,6 +21,8 @@ record StoryClass(String name, String superclass, int minutes, String covers) {
               + SOURCES
               + ".*(?<!IT|Test)\\.java");
 
+  private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
+
   boolean isChain() {
     return covers.isEmpty();
   }
@@ -26,7 +30,11 @@ record StoryClass(String name, String superclass, int minutes, String covers) {
   /// Whether the story must be rerun after a change to that file.
   boolean isAffectedBy(String path) {
     return Stream.of(name, superclass).anyMatch(type -> path.equals(SOURCES + type + ".java"))
-        || (INPUTS.matcher(path).matches() && Pattern.compile(covers).matcher(path).find());
+        || (INPUTS.matcher(path).matches() && covering().matcher(path).find());
+  }
+
+  private Pattern covering() {
+    return COMPILED.computeIfAbsent(covers, Pattern::compile);
   }
 
   /// Sorted by name.

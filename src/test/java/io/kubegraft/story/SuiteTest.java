@@ -17,6 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SuiteTest {
+  private static final Path EXEMPTIONS = Path.of(".ci/story-exemptions.tsv");
+  private static final Pattern CONTACTS =
+      Pattern.compile(
+          "(?m)^(package io.kubegraft.(remote|observe|graft|run|session|operation)\\b"
+              + "|import io.(fabric8|kubegraft.remote.(Host|Fleet|Script);|kubegraft.(observe|graft).))");
+
   private final List<StoryClass> stories = StoryClass.all();
 
   @ParameterizedTest
@@ -52,6 +58,56 @@ class SuiteTest {
             .anyMatch(Pattern.compile(part).asPredicate());
       }
     }
+  }
+
+  /// Otherwise a bug in that file would leave the passes of all fault stories valid.
+  @Test
+  void everySourceFileBelongsToAStoryOrIsExempt() throws IOException {
+    List<Pattern> exemptions = exemptions();
+
+    assertThat(mainFiles())
+        .filteredOn(
+            path -> stories.stream().noneMatch(it -> !it.isChain() && it.isAffectedBy(path)))
+        .filteredOn(path -> exemptions.stream().noneMatch(it -> it.matcher(path).find()))
+        .as("add them to the covers of a @Story, or to %s with the reason", EXEMPTIONS)
+        .isEmpty();
+  }
+
+  @Test
+  void noExemptionIsUnusedOrHidesCodeThatContactsAHostOrCluster() throws IOException {
+    List<String> uncovered =
+        mainFiles().stream()
+            .filter(
+                path -> stories.stream().noneMatch(it -> !it.isChain() && it.isAffectedBy(path)))
+            .toList();
+
+    for (Pattern exemption : exemptions()) {
+      assertThat(uncovered).as("files for %s", exemption).anyMatch(exemption.asPredicate());
+    }
+    assertThat(uncovered)
+        .filteredOn(path ->
+            path.endsWith(".sh") || CONTACTS.matcher(LocalProgram.read(Path.of(path))).find())
+        .as("they contact a host or cluster, so a story must cover them")
+        .isEmpty();
+  }
+
+  private static List<String> mainFiles() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(Path::toString)
+          .filter(path -> !path.endsWith("package-info.java"))
+          .toList();
+    }
+  }
+
+  private static List<Pattern> exemptions() {
+    List<String> lines =
+        LocalProgram.read(EXEMPTIONS).lines().filter(line -> !line.startsWith("#")).toList();
+    assertThat(lines)
+        .as("a pattern, a tab and the reason")
+        .allMatch(line -> line.matches("[^\t]+\t.{20,}"));
+    return lines.stream().map(line -> Pattern.compile(line.split("\t")[0])).toList();
   }
 
   /// docs/reference/commands.md is generated from the program.

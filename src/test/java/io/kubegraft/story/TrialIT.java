@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The switch between the hosts loses packets, and the cluster refuses pods: what the trial of a
 /// new node says, and `verify`.
-@Story(minutes = 4, covers = "/trial/|Verifying")
+@Story(minutes = 6, covers = "/trial/|Verifying|TrialPods|VerifyCommand")
 class TrialIT {
   private static final String START = "examples/1-start.ini";
   private static final String GROWN = "examples/2-add-worker.ini";

@@ -10,8 +10,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Several at once: side by side, and none waits for another's trouble.
 @Story(
-    minutes = 6,
-    covers = "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches|NodeWriter|LeavingWorkers")
+    minutes = 10,
+    covers =
+        "DrainNode|DeadNode|RuntimePods|TiedVolumes|Patches|NodeWriter|LeavingWorkers"
+            + "|/rolling/|Budgets|Attachments|DependentsReader|EndingPods|OccupancyReader"
+            + "|RefusedEviction|Surges|WorkloadReader|/Workloads")
 class TwoWorkersIT {
   @TempDir Path state;
   @TempDir Path folder;

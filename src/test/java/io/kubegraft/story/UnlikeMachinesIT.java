@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A new machine as people have them: images belong on a data disk, its package manager is busy
 /// with its own updates, it doesn't know its own name, nobody logs in as root, and it knows
 /// operators by the certificates of a CA alone.
-@Story(minutes = 3, covers = "PackageLock|OwnName|Storage")
+@Story(minutes = 7, covers = "PackageLock|OwnName|Storage")
 class UnlikeMachinesIT {
   private static final String NODE = "k8s-node6";
 
