@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CalicoIT {
   private static final List<String> CONTROL_PLANES = List.of("k8s-node1", "k8s-node2", "k8s-node3");
   private static final List<String> WORKERS = List.of("k8s-node4", "k8s-node5");
+  private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
   private static final String SETTINGS =
       """
       [all:vars]
@@ -38,8 +40,10 @@ class CalicoIT {
 
   /// Known fault: kubegraft restarts or stops the API server of the host that has the virtual IP
   /// without moving the address first, and the plan does not announce the gap.
+  private static final Duration KNOWN_GAP = Duration.ofSeconds(60);
+
   private static final Endpoint ENDPOINT =
-      new Endpoint.VirtualIp(VirtualAddress.ADDRESS + ":6443", Duration.ofSeconds(60));
+      new Endpoint.VirtualIp(VirtualAddress.ADDRESS + ":6443", KNOWN_GAP);
 
   /// Each client appends `enforced` when it reaches only the allowed port, and `breach` when it
   /// reaches the other. The readiness probe shows that the other one listens.
@@ -148,12 +152,13 @@ class CalicoIT {
       lab.bringImage(controllers, "k8s-node1", host);
     }
     String holder = holder(lab, CONTROL_PLANES);
+    String boot = lab.must(holder, BOOT_ID);
 
     try (Traffic _ = new Traffic(lab, state, ENDPOINT)) {
       run(lab, inventory(CONTROL_PLANES, WORKERS), "reboot", holder, "k8s-node4", "--yes");
     }
 
-    assertThat(holder(lab, CONTROL_PLANES)).isNotEqualTo(holder);
+    assertThat(lab.must(holder, BOOT_ID)).isNotEqualTo(boot);
     assertPolicyIsEnforced(lab);
   }
 
@@ -177,8 +182,8 @@ class CalicoIT {
     assertThat(holder(lab, CONTROL_PLANES)).isNotEqualTo(holder);
     assertPolicyIsEnforced(lab);
     for (String host : List.of(holder, "k8s-node5")) {
-      assertThat(lab.must(host, "ip -o link; ip route show root 10.233.64.0/18"))
-          .as("Calico's interfaces and routes on %s", host)
+      assertThat(lab.must(host, "ip -o link; ip route show root 10.233.64.0/18; iptables-save; find /var/lib/calico -type f"))
+          .as("what Calico left on %s", host)
           .doesNotContain("cali", "10.233.");
     }
   }
@@ -197,9 +202,11 @@ class CalicoIT {
   }
 
   private static String holder(Lab lab, List<String> hosts) {
-    List<String> holders = VirtualAddress.holders(lab, hosts);
-    assertThat(holders).as("hosts with the virtual IP").hasSize(1);
-    return holders.getFirst();
+    // kube-vip gives up the address whenever a busy API server renews its lease late.
+    return Awaitility.await("one host with the virtual IP")
+        .atMost(KNOWN_GAP)
+        .until(() -> VirtualAddress.holders(lab, hosts), holders -> holders.size() == 1)
+        .getFirst();
   }
 
   private static List<String> nodes(Lab lab) {

@@ -44,22 +44,22 @@ record Outages(List<JsonNode> plans, Endpoint endpoint) {
     }
   }
 
-  /// One failed request is no outage: the hosts share the processors, and may all be late at once.
   boolean isExpected(Outage outage) {
-    if (outage.failedRequests() == 1) {
-      return true;
-    }
+    // One failed request is no outage: the hosts share the processors, and may all be late at once.
+    boolean single = outage.failedRequests() == 1;
     if (!outage.service().equals(TrafficMeter.ENDPOINT)) {
-      return entries("impacts").stream()
-          .anyMatch(impact ->
-              impact.path("outage").asBoolean()
-                  && impact.path("name").asText().equals(outage.service()));
+      return single || isAnnounced(outage.service());
     }
     return switch (endpoint) {
       case Endpoint.VirtualIp virtual -> outage.length().compareTo(virtual.knownGap()) <= 0;
       case Endpoint.OfHost(String host) ->
-          entries("steps").stream().anyMatch(step -> disruptsHostOrEtcd(step, host));
+          single || entries("steps").stream().anyMatch(step -> disruptsHostOrEtcd(step, host));
     };
+  }
+
+  private boolean isAnnounced(String service) {
+    return entries("impacts").stream()
+        .anyMatch(impact -> impact.path("outage").asBoolean() && impact.path("name").asText().equals(service));
   }
 
   private static boolean disruptsHostOrEtcd(JsonNode step, String host) {
