@@ -22,16 +22,20 @@ rm -rf /etc/systemd/system/kubelet.service.d
 rm -f /etc/default/kubelet /etc/sysconfig/kubelet
 systemctl daemon-reload
 # Only rules and chains that name Kubernetes' or its network's own.
-own='KUBE-|CNI-|cali[-:]|FLANNEL-|CILIUM_'
+own='KUBE-|CNI-|cali[-:]|FLANNEL-|CILIUM_|NodeLocal DNS Cache'
 for tables in iptables ip6tables; do
   if command -v "$tables-save" >/dev/null && "$tables-save" 2>/dev/null | grep -qE "$own"; then
     "$tables-save" | grep -vE "$own" | "$tables-restore" || exit 1
   fi
 done
 if command -v nft >/dev/null; then
-  for table in kube-proxy flannel-ipv4 flannel-ipv6; do
+  for table in kube-proxy calico flannel-ipv4 flannel-ipv6; do
     for family in ip ip6; do nft delete table "$family" "$table" 2>/dev/null; done
   done
+fi
+# After the rules: the kernel keeps a set while a rule refers to it.
+if command -v ipset >/dev/null; then
+  ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali[46])' | while read -r name; do ipset destroy "$name" 2>/dev/null; done
 fi
 # Virtual servers of the kernel go on without kube-proxy; those of NodePorts are on the host's
 # own addresses.
@@ -49,6 +53,8 @@ for link in cni0 flannel.1 flannel-v6.1 vxlan.calico vxlan-v6.calico kube-ipvs0 
 done
 # Flannel's plugin would give pods addresses from this old range when the host joins again.
 rm -f /run/flannel/subnet.env
+# Calico's plugin waits for this file, which shows that calico-node has registered the host, and reads the node's name there.
+rm -f /var/lib/calico/nodename /var/lib/calico/mtu
 . ./pod-routes.sh
 # That folder may hold other things, too.
 if [ "$root" != "$kubelet" ]; then

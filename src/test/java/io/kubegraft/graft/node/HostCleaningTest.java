@@ -342,6 +342,30 @@ class HostCleaningTest {
         .containsSubsequence("ipvsadm -C", "ip link delete kube-ipvs0");
   }
 
+  @Test
+  void theRulesAndSetsOfIpvsCalicoAndTheNodeCacheAreRemoved() {
+    host.tool(
+        "iptables-save",
+        """
+        echo '*raw'
+        echo '-A OUTPUT -d 169.254.25.10/32 -m comment --comment "NodeLocal DNS Cache: skip conntrack" -j NOTRACK'
+        echo COMMIT
+        """);
+    host.tool("iptables-restore", "cat >/run/rules\n");
+    host.tool(
+        "ipset",
+        "echo \"ipset $*\" >>/run/told; printf '%s\\n' KUBE-CLUSTER-IP cali40this-host california\n");
+    host.file("/var/lib/calico/nodename", "node6");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(host.text("/run/rules")).isEqualTo("*raw\nCOMMIT\n");
+    assertThat(told())
+        .contains("nft delete table ip calico", "destroy KUBE-CLUSTER-IP", "destroy cali40this-host")
+        .doesNotContain("california");
+    assertThat(host.has("/var/lib/calico/nodename")).isFalse();
+  }
+
   private void aRouteThatIpCannotDelete(String meanwhile) {
     host.file("/run/routes", "10.233.65.0/24 via 10.0.0.15 dev eth0\n");
     host.tool(
