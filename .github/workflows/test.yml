@@ -24,6 +24,8 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the changes since a chain's last pass select it
       - uses: ./.github/actions/lab
         with:
           options: --cluster
@@ -48,6 +50,7 @@ jobs:
       - uses: ./.github/actions/lab
         with:
           options: --all --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+          addons: "true"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v6
         with:

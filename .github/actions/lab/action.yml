@@ -4,6 +4,9 @@ inputs:
   options:
     description: The options of ./test.
     required: true
+  addons:
+    description: Whether to download Calico, kube-vip and the node cache for the stories.
+    default: "false"
 runs:
   using: composite
   steps:
@@ -14,9 +17,15 @@ runs:
       run: |
         sudo swapoff -a
         sudo rm -rf /usr/local/lib/android /usr/share/dotnet /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
+    - name: Download the add-ons
+      if: ${{ inputs.addons == 'true' }}
+      shell: bash
+      run: |
+        ./kubegraft fetch -i lab/addons/inventory.ini --into "$RUNNER_TEMP/addons"
+        echo "KUBEGRAFT_LAB_ADDONS=$RUNNER_TEMP/addons" >>"$GITHUB_ENV"
     - shell: bash
       env:
         OPTIONS: ${{ inputs.options }}
       run: |
         trap 'sudo chown -R "$USER" .' EXIT
-        sudo -H env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./test $OPTIONS
+        sudo -H env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "KUBEGRAFT_LAB_ADDONS=${KUBEGRAFT_LAB_ADDONS:-}" ./test $OPTIONS

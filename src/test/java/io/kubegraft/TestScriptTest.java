@@ -53,6 +53,24 @@ class TestScriptTest {
         .endsWith("\n2 passed, 1 failed, 0 skipped\nexit 1");
   }
 
+  @Test
+  void eachStageIsListedWithItsTime() throws Exception {
+    assertThat(sh("RESULT=skipped ./test"))
+        .containsPattern("0 min +\\d+ s  the formatter.*\n +0 min +\\d+ s  unit tests");
+  }
+
+  @Test
+  void aRunWithAStoryThatCouldNotRunIsNoPass() throws Exception {
+    assertThat(
+            sh(
+                """
+                sed -i '1i mkdir -p target/failsafe-reports; echo OneIT >target/failsafe-reports/not-run' bin/mvn
+                RESULT=skipped ./test
+                """))
+        .contains("./test is INCOMPLETE", "Not run: OneIT")
+        .endsWith("exit 3");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -64,6 +82,7 @@ class TestScriptTest {
           ./test --all --shard 4/3                       | 2 | found: '4/3'      | ./test --all --shard 1/6
           ./test --all --shard                           | 2 | needs K/N         | ./test --all --shard 1/6
           ./test --shard 1/3                             | 2 | need --all        | ./test --help
+          ./test --commit                                | 2 | needs --all       | ./test --help
           ./test --all --cluster                         | 2 | can't be combined | ./test --help
           ./test --story NoSuchIT                        | 2 | no story NoSuchIT | ./test --list
           echo 'is_25() { false; }' >>dist/start; ./test | 1 | no JDK 25         | sudo apt-get install openjdk-25

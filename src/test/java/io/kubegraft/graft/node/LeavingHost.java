@@ -39,7 +39,7 @@ final class LeavingHost {
     host.file("/var/lib/kubelet/config.yaml", "kind: KubeletConfiguration\n");
     host.file("/etc/cni/net.d/10-calico.conflist", "{\"plugins\": [{\"type\": \"calico\"}]}");
     host.file("/proc/mounts", "");
-    for (String tool : new String[] {"ip", "nft", "umount", "iptables-restore"}) {
+    for (String tool : new String[] {"ip", "ipset", "nft", "umount", "iptables-restore"}) {
       host.tool(tool, "echo \"" + tool + " $*\" >>/run/told\n");
     }
     for (String tool : new String[] {"iptables-save", "ip6tables-save", "sleep"}) {
