@@ -182,7 +182,10 @@ class CalicoIT {
     assertThat(holder(lab, CONTROL_PLANES)).isNotEqualTo(holder);
     assertPolicyIsEnforced(lab);
     for (String host : List.of(holder, "k8s-node5")) {
-      assertThat(lab.must(host, "ip -o link; ip route show root 10.233.64.0/18; iptables-save; find /var/lib/calico -type f"))
+      assertThat(
+              lab.must(
+                  host,
+                  "ip -o link; ip route show root 10.233.64.0/18; iptables-save; find /var/lib/calico -type f"))
           .as("what Calico left on %s", host)
           .doesNotContain("cali", "10.233.");
     }

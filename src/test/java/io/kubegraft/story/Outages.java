@@ -59,7 +59,8 @@ record Outages(List<JsonNode> plans, Endpoint endpoint) {
 
   private boolean isAnnounced(String service) {
     return entries("impacts").stream()
-        .anyMatch(impact -> impact.path("outage").asBoolean() && impact.path("name").asText().equals(service));
+        .anyMatch(impact ->
+            impact.path("outage").asBoolean() && impact.path("name").asText().equals(service));
   }
 
   private static boolean disruptsHostOrEtcd(JsonNode step, String host) {

@@ -361,7 +361,8 @@ class HostCleaningTest {
 
     assertThat(host.text("/run/rules")).isEqualTo("*raw\nCOMMIT\n");
     assertThat(told())
-        .contains("nft delete table ip calico", "destroy KUBE-CLUSTER-IP", "destroy cali40this-host")
+        .contains(
+            "nft delete table ip calico", "destroy KUBE-CLUSTER-IP", "destroy cali40this-host")
         .doesNotContain("california");
     assertThat(host.has("/var/lib/calico/nodename")).isFalse();
   }
