@@ -24,14 +24,20 @@ import java.util.stream.Stream;
 /// `./test --cluster` can skip them.
 ///
 /// A test's inputs are the classes that it reaches, the files of the checkout that those classes
-/// name, all resources, the build file and the JDK. A pass is a file named by their hash. This
-/// needs no Git history, and a test that is not recognized here runs.
+/// name, the files in `ALWAYS`, and the JDK. A pass is a file named by their hash. This needs no
+/// Git history, and a test that is not recognized here runs.
 final class UnchangedTests {
   private static final List<String> ALWAYS =
-      List.of("pom.xml", "src/main/resources", "src/test/resources");
+      List.of(
+          "pom.xml",
+          "kubegraft",
+          "dist/start",
+          "examples",
+          "src/main/resources",
+          "src/test/resources");
   private static final Pattern CLASS = Pattern.compile("io[./]kubegraft[./][\\w./$]*\\w");
   private static final Pattern PATH =
-      Pattern.compile("(?<![\\w/-])(docs|examples|lab|dist|bench|src|\\.ci|\\.github)/[\\w./-]*");
+      Pattern.compile("(?<![\\w/-])(docs|lab|dist|bench|src|\\.ci|\\.github)/[\\w./-]*");
 
   private final Path root;
   private final Path passes;
@@ -43,15 +49,13 @@ final class UnchangedTests {
     this.passes = passes;
   }
 
-  /// `list PASSES` prints the unchanged tests as patterns for Surefire. `record PASSES` stores a
-  /// pass for all tests.
+  /// Prints the unchanged tests as patterns for Surefire. The arguments are the directory of
+  /// passes, and one for the new passes, which the caller moves there once the tests have passed.
+  /// They are named now, because a file may be edited while the tests run.
   public static void main(String[] args) throws IOException {
-    UnchangedTests tests = new UnchangedTests(Path.of("").toAbsolutePath(), Path.of(args[1]));
-    if (args[0].equals("record")) {
-      tests.recordPasses();
-    } else {
-      tests.unchanged().forEach(System.out::println);
-    }
+    UnchangedTests tests = new UnchangedTests(Path.of("").toAbsolutePath(), Path.of(args[0]));
+    tests.unchanged().forEach(System.out::println);
+    tests.writeNewPasses(Path.of(args[1]));
   }
 
   List<String> unchanged() throws IOException {
@@ -61,12 +65,12 @@ final class UnchangedTests {
         .toList();
   }
 
-  void recordPasses() throws IOException {
-    Files.createDirectories(passes);
+  void writeNewPasses(Path directory) throws IOException {
+    Files.createDirectories(directory);
     for (Map.Entry<String, Path> test : passFiles().entrySet()) {
       // An old pass keeps its date, so it expires.
       if (!Files.exists(test.getValue())) {
-        Files.writeString(test.getValue(), test.getKey() + "\n");
+        Files.writeString(directory.resolve(test.getValue().getFileName()), test.getKey() + "\n");
       }
     }
   }
@@ -120,8 +124,8 @@ final class UnchangedTests {
     }
     found.removeIf(path -> !Files.exists(path));
     for (String name : matches(PATH, text)) {
-      // The test may complete the name at run time.
-      Path path = root.resolve(name);
+      // The lab's scripts call each other, and a test may complete a name at run time.
+      Path path = root.resolve(name.startsWith("lab/") ? "lab" : name);
       found.add(Files.exists(path) ? path : path.resolveSibling(""));
     }
     references.put(classFile, found);

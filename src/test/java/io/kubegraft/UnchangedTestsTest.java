@@ -22,13 +22,13 @@ class UnchangedTestsTest {
 
   @BeforeEach
   void twoIntegrationTests() throws IOException {
-    append(TESTS + "SshTest.class", TAGGED + "Lio/kubegraft/Ssh; examples/%s.ini");
-    append(TESTS + "CliTest.class", TAGGED + "io.kubegraft.Main dist/start");
+    append(TESTS + "SshTest.class", TAGGED + "Lio/kubegraft/Ssh; docs/%s.md lab/lab");
+    append(TESTS + "CliTest.class", TAGGED + "io.kubegraft.Main dist/release");
     append(TESTS + "UnitTest.class", "io/kubegraft/Ssh");
     append(MAIN + "Main.class", "io/kubegraft/Ssh");
     append(MAIN + "Ssh.class", "io/kubegraft/Ssh$Key");
     append(MAIN + "Ssh$Key.class", "io/kubegraft/Ssh");
-    append("dist/start", "");
+    append("dist/release", "");
   }
 
   @Test
@@ -42,15 +42,17 @@ class UnchangedTestsTest {
     "dist/make, CliTest SshTest",
     MAIN + "Main.class, SshTest",
     TESTS + "CliTest.class, SshTest",
-    "dist/start, SshTest",
-    "examples/new.ini, CliTest",
+    "dist/release, SshTest",
+    "docs/new.md, CliTest",
+    "lab/lib/import.sh, CliTest",
+    "examples/new.ini, ''",
     MAIN + "Ssh$Key.class, ''",
     "src/main/resources/probe.sh, ''",
     "pom.xml, ''"
   })
   void aTestIsSkippedUntilAFileThatItReachesChanges(String changed, String skipped)
       throws IOException {
-    tests().recordPasses();
+    tests().writeNewPasses(root.resolve("passes"));
     append(changed, " changed");
 
     List<String> names =
