@@ -39,6 +39,7 @@ flavour_lower() {
 add_kernel_layer() {
   local series=${KUBEGRAFT_LAB_LINUX:-7.2} name
   [ "$(uname -m)" = x86_64 ] || fail "the flavour own-kernel needs an x86_64 machine: user-mode Linux does not run on $(uname -m)"
+  grep -qx ID=debian /etc/os-release || fail "the flavour own-kernel needs a Debian machine: the kernel's source comes from its mirror"
   [[ $series =~ ^[0-9]+\.[0-9]+$ ]] || fail "KUBEGRAFT_LAB_LINUX is a series such as 7.2; found: $series"
   name=linux-$series-$(hash_of "$LAB_DIR/make/linux.sh" "$LAB_DIR/files/own-kernel/config")
   artefact "$name" "compiling Linux $series (10 to 20 min; it resumes after an interruption)" \

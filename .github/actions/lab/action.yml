@@ -28,4 +28,6 @@ runs:
         OPTIONS: ${{ inputs.options }}
       run: |
         trap 'sudo chown -R "$USER" .' EXIT
-        sudo -H env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "KUBEGRAFT_LAB_ADDONS=${KUBEGRAFT_LAB_ADDONS:-}" ./test $OPTIONS
+        sudo -H env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "KUBEGRAFT_LAB_ADDONS=${KUBEGRAFT_LAB_ADDONS:-}" ./test $OPTIONS || {
+          [ $? = 3 ] && echo '::warning::A story could not run on this machine; see the end of the log.'
+        }

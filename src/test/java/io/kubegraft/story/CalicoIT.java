@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// tested from every node throughout.
 @Story(
     minutes = 20,
-    needsAddons = true,
+    needs = Story.Need.ADDONS,
     covers =
         "KubeVip|Addons|PodNetwork|NetworkSetup|CniInstallers|pod-routes|ApiFront|FrontShare|AddressRelease"
             + "|/rolling/|/reboot/|plan/remove/|/create/|/layout/"

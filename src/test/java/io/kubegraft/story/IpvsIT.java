@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// their own kernels, with AppArmor and cgroup v2. It has nodelocaldns if that image is among the
 /// add-ons.
 @Story(
-    minutes = 25,
+    minutes = 28,
+    needs = Story.Need.OWN_KERNEL,
     covers =
         "NodeDns|DnsTemplates|NodeSetup|node-setup|HostSetup|graft/host/|/clean.sh|Cleaning|/reboot/"
             + "|/boot.sh|lab/.*kernel|lab/make/linux|lab/make/images")
@@ -41,7 +42,7 @@ class IpvsIT {
 
     run(lab, List.of("k8s-node4"), create.toArray(String[]::new));
 
-    Traffic.deploy(lab, "k8s-node4");
+    Traffic.deployWithoutImages(lab, "k8s-node4");
     assertServesThroughIpvs(lab, "k8s-node4");
   }
 
@@ -51,12 +52,12 @@ class IpvsIT {
     lab.flavour(WORKER, "own-kernel");
     lab.must(WORKER, "! grep -E '^(ip_vs|br_netfilter|dummy) ' /proc/modules");
 
-    try (Traffic _ = new Traffic(lab, state)) {
+    try (Traffic _ = Traffic.onSlowHosts(lab, state)) {
       runWithWorker(lab, "apply", "--yes");
     }
 
     assertServesThroughIpvs(lab, WORKER);
-    lab.spreadImages();
+    lab.bringImage("docker.io/library/busybox:1.35", "k8s-node4", WORKER);
     moveAShopPodToTheWorker(lab);
     assertThat(inPod(lab, "cat /proc/self/attr/current"))
         .contains("cri-containerd.apparmor.d (enforce)");
@@ -68,7 +69,7 @@ class IpvsIT {
   void itsModulesAndSysctlsSurviveAReboot(Lab lab) {
     lab.must(WORKER, "modprobe ipip && sysctl -w vm.swappiness=13");
 
-    try (Traffic _ = new Traffic(lab, state)) {
+    try (Traffic _ = Traffic.onSlowHosts(lab, state)) {
       runWithWorker(lab, "reboot", WORKER, "--yes");
     }
 
@@ -83,7 +84,7 @@ class IpvsIT {
   @Test
   @Order(4)
   void aRemovedWorkerKeepsNoVirtualServerOrServiceAddress(Lab lab) {
-    try (Traffic _ = new Traffic(lab, state)) {
+    try (Traffic _ = Traffic.onSlowHosts(lab, state)) {
       runWithWorker(lab, "remove", WORKER, "--yes");
     }
 

@@ -42,7 +42,7 @@ final class OnLab
   private static final ExtensionContext.Namespace OURS =
       ExtensionContext.Namespace.create(OnLab.class);
 
-  /// Lists the stories that lack their add-ons, so `./test` does not report a pass.
+  /// Lists the stories that lack what they need, so `./test` does not report a pass.
   private static final Path NOT_RUN = Path.of("target/failsafe-reports/not-run");
 
   /// Read once: later commits are not what was built.
@@ -56,12 +56,13 @@ final class OnLab
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    if (context.getRequiredTestClass().getAnnotation(Story.class).needsAddons()
-        && Lab.addonDirectory().isEmpty()) {
-      String reason = name(context) + " needs " + Lab.ADDONS + "; see lab/README.md#real-add-ons";
-      System.out.println("Not run: " + reason);
-      LocalProgram.append(NOT_RUN, reason + "\n");
-      return disabled(reason);
+    for (Story.Need need : context.getRequiredTestClass().getAnnotation(Story.class).needs()) {
+      if (!need.isMet()) {
+        String reason = name(context) + " needs " + need.description;
+        System.out.println("Not run: " + reason);
+        LocalProgram.append(NOT_RUN, reason + "\n");
+        return disabled(reason);
+      }
     }
     return failed && isOrdered(context)
         ? disabled("it builds on a test that has failed")

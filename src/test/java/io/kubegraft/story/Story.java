@@ -4,6 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.nio.file.Path;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A class of tests that runs on the lab.
@@ -18,6 +19,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
   /// Empty for the chains, which every file concerns.
   String covers() default "";
 
-  /// Whether it needs the images in `KUBEGRAFT_LAB_ADDONS`. Without them it is reported as not run.
-  boolean needsAddons() default false;
+  /// Without one of these the story is reported as not run.
+  Need[] needs() default {};
+
+  enum Need {
+    ADDONS("the images in " + Lab.ADDONS + "; see lab/README.md#real-add-ons"),
+    OWN_KERNEL("an x86_64 Debian machine; see lab/README.md#hosts-with-their-own-kernel");
+
+    final String description;
+
+    Need(String description) {
+      this.description = description;
+    }
+
+    boolean isMet() {
+      return switch (this) {
+        case ADDONS -> Lab.addonDirectory().isPresent();
+        case OWN_KERNEL ->
+            System.getProperty("os.arch").equals("amd64")
+                && LocalProgram.read(Path.of("/etc/os-release"))
+                    .lines()
+                    .anyMatch("ID=debian"::equals);
+      };
+    }
+  }
 }

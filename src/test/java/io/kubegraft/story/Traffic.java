@@ -35,6 +35,15 @@ final class Traffic implements AutoCloseable {
   }
 
   Traffic(Lab lab, Path scratch, Endpoint endpoint) {
+    this(lab, scratch, endpoint, 1);
+  }
+
+  /// For hosts with their own kernel. They share a CPU, and a response can take seconds.
+  static Traffic onSlowHosts(Lab lab, Path scratch) {
+    return new Traffic(lab, scratch, new Endpoint.OfHost(Lab.CONTROL_PLANE), 8);
+  }
+
+  private Traffic(Lab lab, Path scratch, Endpoint endpoint, int slowdown) {
     this.lab = lab;
     this.endpoint = endpoint;
     this.stop = scratch.resolve("stop-" + System.nanoTime());
@@ -47,6 +56,7 @@ final class Traffic implements AutoCloseable {
                 "-Xmx32m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-Dslowdown=" + slowdown,
                 "-cp",
                 "target/test-classes",
                 TrafficMeter.class.getName(),
@@ -68,6 +78,11 @@ final class Traffic implements AutoCloseable {
   /// @param node where both replicas start
   static void deploy(Lab lab, String node) {
     lab.spreadImages();
+    deployWithoutImages(lab, node);
+  }
+
+  /// The same, where the nodes already have busybox.
+  static void deployWithoutImages(Lab lab, String node) {
     lab.kubectl("cordon", "-l", "kubernetes.io/hostname!=" + node);
     lab.create(LocalProgram.read(Path.of("src/test/resources/shop.yaml")));
     lab.must(Lab.CONTROL_PLANE, "kubectl rollout status deployment shop --timeout=2m");

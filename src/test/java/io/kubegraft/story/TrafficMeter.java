@@ -35,10 +35,14 @@ public final class TrafficMeter {
   static final String ENDPOINT = "control-plane/endpoint";
 
   private static final int HOSTS = 6;
-  private static final int TIMEOUT_MILLIS = 1000;
+
+  /// Multiplies the timeouts, and the time between requests.
+  private static final int SLOWDOWN = Integer.getInteger("slowdown", 1);
+
+  private static final int TIMEOUT_MILLIS = 1000 * SLOWDOWN;
 
   /// kubectl waits for a slow API server too.
-  private static final int API_TIMEOUT_MILLIS = 10_000;
+  private static final int API_TIMEOUT_MILLIS = 10 * TIMEOUT_MILLIS;
 
   /// Anyone may read it, and it comes from etcd.
   private static final String API_PATH = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
@@ -100,7 +104,7 @@ public final class TrafficMeter {
   }
 
   private static void pause() {
-    LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+    LockSupport.parkNanos(Duration.ofMillis(200L * SLOWDOWN).toNanos());
   }
 
   private boolean request() {
