@@ -1,7 +1,9 @@
 package io.kubegraft.release;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -12,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -27,6 +30,10 @@ final class Authorities {
           "/etc/pki/tls/certs/ca-bundle.crt",
           "/etc/ssl/ca-bundle.pem",
           "/etc/ssl/cert.pem");
+
+  /// By the file's content. Every download opens a site, and parsing a system's bundle takes longer
+  /// than most of them.
+  private static final Map<String, Optional<SSLContext>> PARSED = new ConcurrentHashMap<>();
 
   private Authorities() {}
 
@@ -51,7 +58,16 @@ final class Authorities {
   }
 
   private static Optional<SSLContext> trusting(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
+    try {
+      return PARSED.computeIfAbsent(
+          Files.readString(file, StandardCharsets.ISO_8859_1), Authorities::parse);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<SSLContext> parse(String bundle) {
+    try (InputStream in = new ByteArrayInputStream(bundle.getBytes(StandardCharsets.ISO_8859_1))) {
       Collection<? extends Certificate> certificates =
           CertificateFactory.getInstance("X.509").generateCertificates(in);
       if (certificates.isEmpty()) {
