@@ -33,7 +33,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// and `-Dkubegraft.operation=NAME` takes only one.
 class ModelTest {
   private static final long FIRST = Long.getLong("kubegraft.seed", 1);
-  private static final int SEEDS = Integer.getInteger("kubegraft.seeds", 170);
+
+  /// `./test --all` asks for more.
+  private static final int SEEDS = Integer.getInteger("kubegraft.seeds", 60);
+
+  /// An operation gets up to this many, until its rarest kind of step has come up.
+  private static final int MAX_SEEDS = Math.max(SEEDS, 170);
+
   private static final int MOST_FAULTS = 4;
 
   /// Each with the kinds of steps that must have come up: else its seeds prove too little.
@@ -104,7 +110,10 @@ class ModelTest {
   void theLawsHoldAndTheWishComesTrue(Function<Random, Task> tasks, String[] kinds) {
     Set<String> done = new TreeSet<>();
     List<AssertionError> broken = new ArrayList<>();
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+    for (long seed = FIRST; seed < FIRST + MAX_SEEDS; seed++) {
+      if (seed >= FIRST + SEEDS && done.containsAll(List.of(kinds))) {
+        break;
+      }
       // Neighbouring seeds of Random begin alike.
       Random random = new Random(new SplittableRandom(seed).nextLong());
       List<String> log = new ArrayList<>();
