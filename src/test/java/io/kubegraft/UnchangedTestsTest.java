@@ -29,6 +29,8 @@ class UnchangedTestsTest {
     append(MAIN + "Ssh.class", "io/kubegraft/Ssh$Key");
     append(MAIN + "Ssh$Key.class", "io/kubegraft/Ssh");
     append("dist/release", "");
+    append("docs/old.md", "");
+    append("lab/lab", "");
   }
 
   @Test

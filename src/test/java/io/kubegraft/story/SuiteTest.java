@@ -65,9 +65,7 @@ class SuiteTest {
   void everySourceFileBelongsToAStoryOrIsExempt() throws IOException {
     List<Pattern> exemptions = exemptions();
 
-    assertThat(mainFiles())
-        .filteredOn(
-            path -> stories.stream().noneMatch(it -> !it.isChain() && it.isAffectedBy(path)))
+    assertThat(filesWithoutAStory())
         .filteredOn(path -> exemptions.stream().noneMatch(it -> it.matcher(path).find()))
         .as("add them to the covers of a @Story, or to %s with the reason", EXEMPTIONS)
         .isEmpty();
@@ -75,11 +73,7 @@ class SuiteTest {
 
   @Test
   void noExemptionIsUnusedOrHidesCodeThatContactsAHostOrCluster() throws IOException {
-    List<String> uncovered =
-        mainFiles().stream()
-            .filter(
-                path -> stories.stream().noneMatch(it -> !it.isChain() && it.isAffectedBy(path)))
-            .toList();
+    List<String> uncovered = filesWithoutAStory();
 
     for (Pattern exemption : exemptions()) {
       assertThat(uncovered).as("files for %s", exemption).anyMatch(exemption.asPredicate());
@@ -91,12 +85,13 @@ class SuiteTest {
         .isEmpty();
   }
 
-  private static List<String> mainFiles() throws IOException {
+  private List<String> filesWithoutAStory() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
       return files
           .filter(Files::isRegularFile)
           .map(Path::toString)
           .filter(path -> !path.endsWith("package-info.java"))
+          .filter(path -> stories.stream().noneMatch(it -> !it.isChain() && it.isAffectedBy(path)))
           .toList();
     }
   }
