@@ -105,7 +105,20 @@ public final class RealEtcdHosts implements AutoCloseable {
     }
     copy.api = Optional.of(copy.connect(1));
     copy.awaitHealthy();
+    copy.makeFirstMemberLead();
     return copy;
+  }
+
+  /// As in a cluster that was grown from it. Only the leader accepts the request.
+  private void makeFirstMemberLead() throws IOException {
+    String id = etcdctl(1, "endpoint status").split(", ")[1];
+    for (int number = 1; number <= hosts.size(); number++) {
+      if (etcdctl(number, "endpoint status").split(", ")[4].equals("true")) {
+        etcdctl(number, "move-leader " + id);
+        break;
+      }
+    }
+    awaitHealthy();
   }
 
   static String address(int number) {
