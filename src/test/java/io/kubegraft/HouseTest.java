@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.kubegraft.plan.step.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -320,6 +321,30 @@ class HouseTest {
         .resideInAPackage(HOUSE + "graft..")
         .should()
         .dependOnClassesThat(resideInAnyPackage(HOUSE + "plan"))
+        .check(PROGRAM);
+  }
+
+  /// Otherwise a new step would silently miss a refusal or the release of a lock.
+  @Test
+  void sharedCodeDecidesByEffectsAndNeverByTheTypeOfAnAction() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            HOUSE + "session",
+            HOUSE + "run",
+            HOUSE + "view..",
+            HOUSE + "diagram",
+            HOUSE + "plan.rolling",
+            HOUSE + "graft.rolling",
+            HOUSE + "graft.checks")
+        .should()
+        .dependOnClassesThat(
+            describe(
+                "a kind of action",
+                (JavaClass used) ->
+                    used.isAssignableTo(Action.class)
+                        && !used.isEquivalentTo(Action.class)
+                        && !used.isEquivalentTo(Action.Recheck.class)))
         .check(PROGRAM);
   }
 

@@ -87,7 +87,7 @@ final class OutageMachines {
   private static String why(Health login) {
     return switch (login) {
       case Health.Healthy() -> "up";
-      case Health.Unhealthy(String why) -> why;
+      case Health.Unhealthy(String why, _) -> why;
       case Health.Unknown(String why) -> why;
     };
   }

@@ -5,12 +5,10 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
-import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.LeftOut;
-import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,7 +45,8 @@ final class PlannedMachines {
       machines.computeIfPresent(host, (_, machine) -> machine.with(State.LEAVING));
     }
     for (Step step : plan.steps()) {
-      if (step.action() instanceof RemovalAction.RemoveMember member && member.nodeStays()) {
+      if (step.action().has(Effect.RemovesMember.class)
+          && !step.action().has(Effect.RemovesHost.class)) {
         machines.computeIfPresent(step.host(), (_, machine) -> machine.leavingEtcd());
       }
     }
@@ -66,18 +65,16 @@ final class PlannedMachines {
   }
 
   private static List<Part.Kind> added(Action action) {
-    if (action instanceof ControlPlaneAction.PromoteWorker) {
-      return List.of(Part.Kind.CONTROL_PLANE);
-    }
-    if (action instanceof ControlPlaneAction.JoinControlPlane join) {
-      return join.taints().isEmpty()
+    Optional<Effect.JoinsControlPlane> join = action.effect(Effect.JoinsControlPlane.class);
+    if (join.isPresent()) {
+      return join.get().becomesWorker()
           ? List.of(Part.Kind.CONTROL_PLANE, Part.Kind.WORKER)
           : List.of(Part.Kind.CONTROL_PLANE);
     }
-    if (action instanceof EtcdAction.Promote) {
+    if (action.has(Effect.PromotesLearner.class)) {
       return List.of(Part.Kind.ETCD_VOTER);
     }
-    return action instanceof Action.Join ? List.of(Part.Kind.WORKER) : List.of();
+    return action.has(Effect.JoinsWorker.class) ? List.of(Part.Kind.WORKER) : List.of();
   }
 
   private static List<Part> parts(List<Part.Kind> kinds, State state) {

@@ -35,13 +35,19 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.BackupAction;
 import io.kubegraft.plan.step.CertificateAction;
+import io.kubegraft.plan.step.CompanionAction;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.CreateAction;
 import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.RebootAction;
+import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StoreAction;
+import io.kubegraft.plan.step.TrustAction;
+import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
@@ -98,7 +104,70 @@ public final class OfflineWorkFactory {
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
       case RemovalAction.DeleteMember delete -> new MemberCleaning(host, delete);
       case RemovalAction.CleanHost clean -> new HostCleaning(host, clean);
-      case Action _ ->
+      case Action.InstallPackages _,
+          Action.OptionalPackages _,
+          Action.CopyNodeFiles _,
+          Action.CopyPrograms _,
+          Action.Join _,
+          Action.FollowSiblings _,
+          Action.Finish _,
+          Action.VerifyNode _,
+          Action.RequestServing _,
+          Action.EnableService _,
+          Action.OwnName _,
+          Action.AddLocalProxy _,
+          Action.Recheck _,
+          ControlPlaneAction.KubeadmConfig _,
+          ControlPlaneAction.ClusterInfo _,
+          ControlPlaneAction.Balancer _,
+          ControlPlaneAction.NameApiServer _,
+          ControlPlaneAction.FollowEndpoint _,
+          ControlPlaneAction.KubeProxy _,
+          ControlPlaneAction.CopyShared _,
+          ControlPlaneAction.JoinControlPlane _,
+          ControlPlaneAction.RenewalSlot _,
+          ControlPlaneAction.PromoteWorker _,
+          ControlPlaneAction.UpdateApiServer _,
+          ControlPlaneAction.MarkOutdated _,
+          ControlPlaneAction.HaproxyServers _,
+          ControlPlaneAction.KeepalivedPeers _,
+          ControlPlaneAction.ShareAddress _,
+          EtcdAction.CopyEtcd _,
+          EtcdAction.Preflight _,
+          EtcdAction.AddLearner _,
+          EtcdAction.Promote _,
+          EtcdAction.TakeBack _,
+          EtcdAction.PeerList _,
+          EtcdAction.NetworkCertificate _,
+          EtcdAction.NetworkFiles _,
+          EtcdAction.NetworkEndpoints _,
+          RemovalAction.Cordon _,
+          RemovalAction.Drain _,
+          RemovalAction.LeaveAddress _,
+          RemovalAction.RemoveMember _,
+          RemovalAction.Demote _,
+          RemovalAction.MarkWorker _,
+          RemovalAction.CleanMember _,
+          RemovalAction.DeleteNode _,
+          RemovalAction.ForgetNode _,
+          RemovalAction.Unstage _,
+          StoreAction.Defrag _,
+          StoreAction.SetAside _,
+          StoreAction.PodLearner _,
+          StoreAction.Rebuilt _,
+          UpgradeAction.SendRelease _,
+          UpgradeAction.Pull _,
+          UpgradeAction.EndV2 _,
+          UpgradeAction.ControlPlane _,
+          UpgradeAction.Rollout _,
+          UpgradeAction.Kubelet _,
+          UpgradeAction.Pause _,
+          CompanionAction _,
+          RebootAction _,
+          Reconfigure _,
+          StageAction _,
+          TrustAction _,
+          TurnAction _ ->
           throw new IllegalArgumentException(
               planned.kind() + "/" + host.name() + " needs a live cluster");
     };

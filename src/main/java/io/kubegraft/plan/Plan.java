@@ -2,14 +2,13 @@ package io.kubegraft.plan;
 
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
-import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -112,12 +111,12 @@ public record Plan(
   public List<String> leavers() {
     List<String> demoted =
         steps.stream()
-            .filter(step -> step.action() instanceof RemovalAction.Demote)
+            .filter(step -> step.action().has(Effect.Demotes.class))
             .map(Step::host)
             .toList();
     return steps.stream()
         .filter(step -> !demoted.contains(step.host()))
-        .filter(step -> step.action() instanceof RemovalAction removal && !removal.nodeStays())
+        .filter(step -> step.action().has(Effect.RemovesHost.class))
         .map(Step::host)
         .distinct()
         .sorted()
@@ -136,9 +135,14 @@ public record Plan(
   }
 
   private static boolean joins(Action action) {
-    return action instanceof Action.Join
-        || action.controlPlaneJoin().isPresent()
-        || action instanceof EtcdAction.AddLearner;
+    return action.has(Effect.JoinsWorker.class)
+        || action.has(Effect.JoinsControlPlane.class)
+        || action.has(Effect.AddsLearner.class);
+  }
+
+  /// The effects of one type, in the order of the steps.
+  public <E extends Effect> Stream<E> effects(Class<E> type) {
+    return steps.stream().flatMap(step -> step.action().effect(type).stream());
   }
 
   /// The steps of each part that has any, in the order in which they are shown.

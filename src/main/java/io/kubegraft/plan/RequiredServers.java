@@ -3,12 +3,9 @@ package io.kubegraft.plan;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
-import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.RemovalAction;
-import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.StoreAction;
+import io.kubegraft.plan.step.Effect;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,10 +19,7 @@ public final class RequiredServers {
   /// be that are {@link #down}.
   public static List<ApiServer> apiServers(Plan plan, ClusterState state) {
     Set<String> others =
-        Stream.concat(
-                plan.steps().stream().map(Step::action).flatMap(RequiredServers::joinsOrIsDead),
-                down(plan, state).stream())
-            .collect(Collectors.toSet());
+        Stream.concat(joiningOrDead(plan), down(plan, state).stream()).collect(Collectors.toSet());
     return state.api().servers().stream()
         .filter(server -> !others.contains(server.node()))
         .toList();
@@ -41,33 +35,30 @@ public final class RequiredServers {
   }
 
   private static boolean isDealtWith(ApiServer server, Plan plan, ClusterState state) {
-    return plan.steps().stream()
-        .anyMatch(step ->
-            switch (step.action()) {
-              case RemovalAction.Demote leaving -> leaving.nodeName().equals(server.node());
-              case RemovalAction.DeleteNode leaving -> leaving.nodeName().equals(server.node());
-              case ControlPlaneAction.UpdateApiServer update ->
-                  update.nodeName().equals(server.node()) && EtcdEndpoints.isBlind(server, state);
-              case Action _ -> false;
-            });
+    String node = server.node();
+    return plan.effects(Effect.Demotes.class).anyMatch(it -> it.node().equals(node))
+        || plan.effects(Effect.DeletesNode.class)
+            .anyMatch(it -> !it.dead() && it.node().equals(node))
+        || (plan.effects(Effect.RedirectsApiServer.class)
+                .anyMatch(it -> it.node().equals(Optional.of(node)))
+            && EtcdEndpoints.isBlind(server, state));
   }
 
-  private static Stream<String> joinsOrIsDead(Action action) {
-    return switch (action) {
-      case StoreAction.Rebuilt rebuilt -> rebuilt.apiServer().stream();
-      case RemovalAction.ForgetNode forget -> Stream.of(forget.nodeName());
-      case Action _ ->
-          action.controlPlaneJoin().map(ControlPlaneAction.JoinControlPlane::nodeName).stream();
-    };
+  private static Stream<String> joiningOrDead(Plan plan) {
+    return Stream.of(
+            plan.effects(Effect.RevivesApiServer.class).map(Effect.RevivesApiServer::node),
+            plan.effects(Effect.DeletesNode.class)
+                .filter(Effect.DeletesNode::dead)
+                .map(Effect.DeletesNode::node),
+            plan.effects(Effect.JoinsControlPlane.class).map(Effect.JoinsControlPlane::node))
+        .flatMap(nodes -> nodes);
   }
 
   /// IDs of the members of etcd that are dead, and leave.
   public static Set<String> deadMembers(Plan plan) {
-    return plan.steps().stream()
-        .flatMap(step ->
-            step.action() instanceof RemovalAction.RemoveMember member && member.dead()
-                ? Stream.of(member.id())
-                : Stream.of())
+    return plan.effects(Effect.RemovesMember.class)
+        .filter(Effect.RemovesMember::dead)
+        .map(Effect.RemovesMember::id)
         .collect(Collectors.toSet());
   }
 }

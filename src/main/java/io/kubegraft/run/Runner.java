@@ -5,7 +5,7 @@ import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -156,7 +156,7 @@ public final class Runner {
     }
     // A final check that another host has held up leaves nothing undone on this one.
     List<Handle> changes =
-        handles.stream().filter(h -> !(h.step.action() instanceof Action.Recheck)).toList();
+        handles.stream().filter(h -> h.step.part().phase() != Phase.RECHECK).toList();
     if (changes.stream().anyMatch(h -> h.state == State.STOPPED)) {
       return HostEnd.STOPPED;
     }

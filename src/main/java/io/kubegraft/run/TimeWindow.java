@@ -1,12 +1,10 @@
 package io.kubegraft.run;
 
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Part;
-import io.kubegraft.plan.step.RebootAction;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.TurnAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -71,10 +69,7 @@ public final class TimeWindow implements Brake, Consumer<Event> {
   @Override
   public synchronized Optional<String> before(Step step) {
     Turn turn = Turn.of(step);
-    if (step.action() instanceof TurnAction.Check
-        || step.action() instanceof TurnAction.Uncordon
-        || step.action() instanceof RebootAction.Return
-        || step.action() instanceof Action.Recheck
+    if (step.action().has(Effect.Verifies.class)
         || (begun.contains(turn) && step.part().phase().inTurn())) {
       return Optional.empty();
     }

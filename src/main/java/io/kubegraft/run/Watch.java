@@ -5,10 +5,9 @@ import io.kubegraft.cluster.Availability;
 import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;
-import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -235,7 +234,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
         }
         done.step()
             .action()
-            .controlPlaneJoin()
+            .effect(Effect.JoinsControlPlane.class)
             .ifPresent(action -> join(new Server(done.step().host(), action.address(), apiPort)));
       }
       case Event.StepFailed failed -> {
@@ -253,14 +252,10 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
 
   /// What of the watched a step restarts.
   private synchronized Optional<Watched> restarts(Step step) {
-    // For certificates, controllers and kubelets restart beside an API server that must go on.
-    boolean named =
-        step.action() instanceof CertificateAction || step.action() instanceof TrustAction;
-    return step.disrupts() instanceof Disruption.Restarts(List<String> components, String host)
-            && (!named
-                || components.contains(Disruption.Restarts.API_SERVER)
-                || components.contains(Disruption.Restarts.ETCD))
-        ? Optional.ofNullable(servers.get(host)).map(ApiEndpoint::watched)
+    return step.disrupts() instanceof Disruption.Restarts restarts
+            && (restarts.includesApiServer()
+                || restarts.components().contains(Disruption.Restarts.ETCD))
+        ? Optional.ofNullable(servers.get(restarts.host())).map(ApiEndpoint::watched)
         : Optional.empty();
   }
 

@@ -2,7 +2,7 @@ package io.kubegraft.session;
 
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.PlanDifference;
-import io.kubegraft.plan.step.CreateAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -169,7 +169,7 @@ public final class Change {
       Target.Outcome outcome = target.run(run, plan, lock, options, operator);
       Step last = plan.steps().getLast();
       handedOver =
-          last.action() instanceof CreateAction.HandOver
+          last.action().has(Effect.CreatesCluster.class)
               && run.did(last)
               && outcome.proof().result().outcome() != Event.Outcome.INTERRUPTED;
       return ended(

@@ -10,7 +10,7 @@ import io.kubegraft.observe.ServerProbes;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.host.CertificateProbe;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.WorkloadTerms;
 import io.kubegraft.problem.Next;
@@ -151,7 +151,9 @@ final class HostTarget<A extends HostAccess, F> extends Target {
     }
     // After the end of a restore the same command would begin anew; nodes have their own advice.
     List<Step> ends =
-        plan.steps().stream().filter(step -> step.action() instanceof BackupAction.End).toList();
+        plan.steps().stream()
+            .filter(step -> step.action().has(Effect.FinishesRestore.class))
+            .toList();
     boolean done =
         result.outcome() == Event.Outcome.DONE
             || (!ends.isEmpty() && ends.stream().allMatch(run::did));

@@ -1,9 +1,7 @@
 package io.kubegraft.session;
 
 import io.kubegraft.observe.LiveCluster;
-import io.kubegraft.plan.step.BackupAction;
-import io.kubegraft.plan.step.RecoveryAction;
-import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.run.ClusterLock;
@@ -90,14 +88,9 @@ final class LateLock implements RunLock {
   /// afterwards. A reset stops the API servers through which it is renewed.
   @Override
   public synchronized void before(Step step) {
-    if (step.action() instanceof BackupAction.Stop
-        || step.action() instanceof BackupAction.Settle
-        || step.action() instanceof RemovalAction.StopControlPlane
-        || step.action() instanceof RecoveryAction.RestoreSnapshot) {
+    if (step.action().has(Effect.StopsApi.class)) {
       close();
-    } else if (closed
-        && (step.action() instanceof BackupAction.Serve
-            || step.action() instanceof RecoveryAction.Follow)) {
+    } else if (closed && step.action().has(Effect.StartsApi.class)) {
       closed = false;
       trying = begin();
     }

@@ -1,7 +1,7 @@
 package io.kubegraft.session;
 
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.run.Brake;
 import io.kubegraft.view.run.Progress;
@@ -35,10 +35,12 @@ record Pauses(Progress view) implements Brake {
 
   @Override
   public Optional<String> before(Step step) {
-    return step.action() instanceof UpgradeAction.Pause(String version)
-            && !view.aside(() -> agrees(version))
-        ? Optional.of("you stopped it before " + version)
-        : Optional.empty();
+    Optional<String> version =
+        step.action().effect(Effect.Pauses.class).map(Effect.Pauses::version);
+    if (version.isEmpty() || view.aside(() -> agrees(version.get()))) {
+      return Optional.empty();
+    }
+    return Optional.of("you stopped it before " + version.get());
   }
 
   /// Reading a terminal can't be interrupted, and Ctrl-C must end this wait.

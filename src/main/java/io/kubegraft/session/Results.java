@@ -2,10 +2,8 @@ package io.kubegraft.session;
 
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Handling;
-import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Runner.HostEnd;
@@ -75,21 +73,19 @@ public final class Results {
   /// members that come and go. Where none of those has come or gone yet they are as they should be.
   private static boolean hasNews(Plan plan, Set<String> undone) {
     List<Step> changes =
-        plan.steps().stream()
-            .filter(step ->
-                switch (step.action()) {
-                  case ControlPlaneAction.JoinControlPlane _,
-                      ControlPlaneAction.PromoteWorker _,
-                      RemovalAction.Demote _ ->
-                      true;
-                  case EtcdAction.Promote _ -> true;
-                  case RemovalAction.RemoveMember _ -> true;
-                  case RemovalAction.DeleteNode node -> node.controlPlane();
-                  case RemovalAction.ForgetNode node -> node.controlPlane();
-                  case Action _ -> false;
-                })
-            .toList();
+        plan.steps().stream().filter(step -> changesServers(step.action())).toList();
     return changes.isEmpty() || changes.stream().anyMatch(step -> !undone.contains(step.id()));
+  }
+
+  private static boolean changesServers(Action action) {
+    return action.has(Effect.JoinsControlPlane.class)
+        || action.has(Effect.Demotes.class)
+        || action.has(Effect.PromotesLearner.class)
+        || action.has(Effect.RemovesMember.class)
+        || action
+            .effect(Effect.DeletesNode.class)
+            .filter(Effect.DeletesNode::controlPlane)
+            .isPresent();
   }
 
   /// Whether a host's node is deleted and its member removed, or were before.
@@ -99,9 +95,8 @@ public final class Results {
         .filter(step -> step.host().equals(host))
         .filter(step ->
             resets
-                || step.action() instanceof RemovalAction.DeleteNode
-                || step.action() instanceof RemovalAction.ForgetNode
-                || step.action() instanceof RemovalAction.RemoveMember)
+                || step.action().has(Effect.DeletesNode.class)
+                || step.action().has(Effect.RemovesMember.class))
         .noneMatch(step -> undone.contains(step.id()));
   }
 

@@ -6,7 +6,7 @@ import io.kubegraft.inventory.HostSpec;
 import io.kubegraft.observe.host.StageProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.role.StagedHosts;
-import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
@@ -32,7 +32,8 @@ public final class StageSurvey {
         state,
         plan.steps().stream()
             .filter(step ->
-                step.action() instanceof Action.Prepare || step.part().phase() == Phase.RELEASE)
+                step.action().has(Effect.PreparesHost.class)
+                    || step.part().phase() == Phase.RELEASE)
             .map(Step::host)
             .distinct()
             .toList(),

@@ -8,9 +8,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.Detours;
 import io.kubegraft.plan.controlplane.SecondManifests;
 import io.kubegraft.plan.role.HostPort;
-import io.kubegraft.plan.step.BackupAction;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.remote.Fleet;
@@ -34,8 +32,8 @@ public final class StepSurvey {
     List<String> snapshots =
         plan.steps().stream()
             .filter(step ->
-                step.action() instanceof EtcdAction.Snapshot
-                    || step.action() instanceof BackupAction.Take)
+                step.action().has(Effect.TakesSnapshot.class)
+                    || step.action().has(Effect.WritesBackup.class))
             .map(Step::host)
             .distinct()
             .toList();
@@ -63,10 +61,9 @@ public final class StepSurvey {
   private static Map<String, String> kubeletsServers(Plan plan) {
     Map<String, String> servers = new TreeMap<>();
     for (Step step : plan.steps()) {
-      if (step.action() instanceof ControlPlaneAction.Kubeconfigs(var byPath)) {
-        Optional.ofNullable(byPath.get("/etc/kubernetes/kubelet.conf"))
-            .ifPresent(url -> servers.put(step.host(), url));
-      }
+      step.action()
+          .effect(Effect.RedirectsKubelet.class)
+          .ifPresent(redirect -> servers.put(step.host(), redirect.url()));
     }
     return servers;
   }

@@ -459,7 +459,7 @@ class CareRulesTest {
 
   @Test
   void aHostThatTheCommandHasMadeUnfitStopsAllOthers() {
-    second.labels.put(TurnAction.LABEL, TurnAction.REBOOT);
+    second.labels.put(TurnAction.LABEL, "reboot");
     second.bootObstacles = List.of(new Problem(Code.REBOOT, "swap", Next.none()));
     assertRefused(reboot(), "must be finished first");
   }

@@ -414,7 +414,7 @@ final class Effects {
       case TurnAction.Cordon cordon ->
           List.of(() -> {
             host.cordoned = true;
-            host.labels.put(TurnAction.LABEL, cordon.version());
+            host.labels.put(TurnAction.LABEL, cordon.goal().label());
           });
       case TurnAction.Drain _ -> List.of(this::drain);
       case TurnAction.Uncordon _ ->

@@ -119,7 +119,11 @@ final class Looks {
 
   static EtcdState etcd(ModelCluster cluster) {
     Optional<Member> leader = cluster.leader();
-    Health up = cluster.full ? new Health.Unhealthy(EtcdAlarm.NOSPACE.inWords()) : Health.healthy();
+    Health up =
+        cluster.full
+            ? new Health.Unhealthy(
+                EtcdAlarm.NOSPACE.inWords(), Set.of(Health.Condition.NOSPACE_ALARM))
+            : Health.healthy();
     List<EtcdMember> members =
         cluster.members.stream()
             .map(member ->

@@ -228,7 +228,7 @@ final class ModelRun implements Guard.Vitals {
           if (plan.steps().stream().anyMatch(it -> it.action() instanceof BackupAction.End)) {
             effect.run();
           } else {
-            Laws.during(cluster, leaving, effect);
+            Laws.during(cluster, leaving, () -> DeclaredEffects.verify(cluster, step, effect));
           }
           if (++changes == diesAt) {
             death.run();

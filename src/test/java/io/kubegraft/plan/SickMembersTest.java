@@ -10,6 +10,7 @@ import io.kubegraft.plan.etcd.SickMembers;
 import io.kubegraft.plan.role.Scope;
 import io.kubegraft.problem.Operator;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class SickMembersTest {
@@ -19,8 +20,10 @@ final class SickMembersTest {
   void anAlarmIsToldOnceWithTheCommandsThatEndIt() {
     Clusters cluster = new Clusters();
     cluster.members.clear();
-    Health raised = new Health.Unhealthy(EtcdAlarm.NOSPACE.inWords());
-    Health heard = new Health.Unhealthy("alarm NOSPACE of etcd1");
+    Health raised =
+        new Health.Unhealthy(EtcdAlarm.NOSPACE.inWords(), Set.of(Health.Condition.NOSPACE_ALARM));
+    Health heard =
+        new Health.Unhealthy("alarm NOSPACE of etcd1", Set.of(Health.Condition.NOSPACE_ALARM));
     cluster.member("etcd1", 11, false, raised).member("etcd2", 12, false, heard);
 
     List<SickMembers.Sick> sick = new SickMembers(SPEC, cluster.state()).all();

@@ -43,7 +43,7 @@ class UpgradeStopsTest {
     return of(plan, kind).stream()
         .map(step ->
             (step.action() instanceof TurnAction turn
-                ? turn.version()
+                ? turn.targetVersion().orElse("")
                 : ((UpgradeAction) step.action()).version()))
         .toList();
   }

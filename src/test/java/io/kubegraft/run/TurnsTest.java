@@ -11,6 +11,7 @@ import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -34,13 +35,16 @@ class TurnsTest {
     List<Step> last = List.of();
     for (String host : List.of("w-1", "w-2")) {
       Step cordon =
-          steps.in(Phase.WORKERS).add(host, new TurnAction.Cordon(host, VERSION), "", last);
+          steps
+              .in(Phase.WORKERS)
+              .add(host, new TurnAction.Cordon(host, new TurnGoal.Upgrade(VERSION)), "", last);
       Step drain =
           steps
               .in(Phase.WORKERS)
               .add(
                   host,
-                  new TurnAction.Drain(host, VERSION, new Eviction(false, false, 1)),
+                  new TurnAction.Drain(
+                      host, new TurnGoal.Upgrade(VERSION), new Eviction(false, false, 1)),
                   "",
                   List.of(cordon));
       Step kubelet =
@@ -58,7 +62,11 @@ class TurnsTest {
                   .add(
                       host,
                       new TurnAction.Uncordon(
-                          host, VERSION, List.of(), List.of(), NodeTrial.SKIPPED),
+                          host,
+                          new TurnGoal.Upgrade(VERSION),
+                          List.of(),
+                          List.of(),
+                          NodeTrial.SKIPPED),
                       "",
                       List.of(kubelet)));
       all.addAll(last);
@@ -72,7 +80,9 @@ class TurnsTest {
                 "",
                 all);
     all.add(plane);
-    steps.in(Phase.WORKERS).add("w-2", new TurnAction.Cordon("w-2", "v1.37.1"), "", all);
+    steps
+        .in(Phase.WORKERS)
+        .add("w-2", new TurnAction.Cordon("w-2", new TurnGoal.Upgrade("v1.37.1")), "", all);
     return new Plan(steps.all(), List.of(), List.of(), List.of(), new TreeSet<>());
   }
 

@@ -7,12 +7,17 @@ import java.util.Optional;
 /// What a member of etcd has raised about itself. All members tell of it, and it stays until
 /// somebody disarms it.
 public enum EtcdAlarm {
-  NOSPACE("its database has reached its quota, and etcd accepts no writes (alarm NOSPACE)"),
-  CORRUPT("its data differs from the other members' (alarm CORRUPT)");
+  NOSPACE(
+      Health.Condition.NOSPACE_ALARM,
+      "its database has reached its quota, and etcd accepts no writes (alarm NOSPACE)"),
+  CORRUPT(
+      Health.Condition.CORRUPT_ALARM, "its data differs from the other members' (alarm CORRUPT)");
 
+  private final Health.Condition condition;
   private final String words;
 
-  EtcdAlarm(String words) {
+  EtcdAlarm(Health.Condition condition, String words) {
+    this.condition = condition;
     this.words = words;
   }
 
@@ -21,10 +26,12 @@ public enum EtcdAlarm {
     return words;
   }
 
-  /// The one of which somebody's health speaks.
+  public Health.Condition condition() {
+    return condition;
+  }
+
+  /// The first alarm that a member reports.
   public static Optional<EtcdAlarm> in(Health health) {
-    return Arrays.stream(values())
-        .filter(alarm -> health.inWords().contains("alarm " + alarm.name()))
-        .findFirst();
+    return Arrays.stream(values()).filter(alarm -> health.has(alarm.condition)).findFirst();
   }
 }

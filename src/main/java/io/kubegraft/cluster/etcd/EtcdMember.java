@@ -33,9 +33,9 @@ public record EtcdMember(
   /// Healthy, but for a full store.
   public boolean isReadable() {
     return health.isHealthy()
-        || (EtcdAlarm.in(health).isPresent()
-            && !health.inWords().contains(EtcdAlarm.CORRUPT.name())
-            && !health.inWords().contains("no leader"));
+        || (health.has(Health.Condition.NOSPACE_ALARM)
+            && !health.has(Health.Condition.CORRUPT_ALARM)
+            && !health.has(Health.Condition.NO_LEADER));
   }
 
   public EtcdMember with(Health other) {

@@ -119,7 +119,7 @@ public record Node(
   public String readiness() {
     return switch (ready) {
       case Health.Healthy _ -> "Ready";
-      case Health.Unhealthy(String why) -> why.startsWith("NotReady") ? why : "NotReady: " + why;
+      case Health.Unhealthy(String why, _) -> why.startsWith("NotReady") ? why : "NotReady: " + why;
       case Health.Unknown(String why) -> "NotReady: " + why;
     };
   }

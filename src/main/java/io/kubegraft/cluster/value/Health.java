@@ -1,11 +1,30 @@
 package io.kubegraft.cluster.value;
 
+import java.util.Set;
+
 /// How something is. Unknown is not healthy.
 public sealed interface Health {
   record Healthy() implements Health {}
 
   /// @param why what was seen
-  record Unhealthy(String why) implements Health {}
+  /// @param conditions what decisions may depend on; `why` is only for display
+  record Unhealthy(String why, Set<Condition> conditions) implements Health {
+    public Unhealthy(String why) {
+      this(why, Set.of());
+    }
+  }
+
+  /// What an etcd member reports. An alarm is reported by all members, whichever raised it.
+  enum Condition {
+    NOSPACE_ALARM,
+    CORRUPT_ALARM,
+    NO_LEADER
+  }
+
+  default boolean has(Condition condition) {
+    return this instanceof Unhealthy(_, Set<Condition> conditions)
+        && conditions.contains(condition);
+  }
 
   /// @param why what kept us from seeing
   record Unknown(String why) implements Health {}
@@ -22,7 +41,7 @@ public sealed interface Health {
   default String inWords() {
     return switch (this) {
       case Healthy() -> "healthy";
-      case Unhealthy(String why) -> "unhealthy (" + why + ")";
+      case Unhealthy(String why, _) -> "unhealthy (" + why + ")";
       case Unknown(String why) -> "unknown (" + why + ")";
     };
   }

@@ -41,7 +41,7 @@ public final class TurnCordon implements Work {
           "someone has cordoned node " + action.nodeName() + " since the plan was made",
           Next.kubectl("uncordon " + action.nodeName()).as("if it may accept pods").thenApply());
     }
-    api.nodes().label(action.nodeName(), Map.of(TurnAction.LABEL, action.version()));
+    api.nodes().label(action.nodeName(), Map.of(TurnAction.LABEL, action.goal().label()));
     api.pods().cordon(action.nodeName());
     return "cordoned";
   }

@@ -6,6 +6,7 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 
@@ -19,7 +20,7 @@ public final class TurnDrain implements Work {
 
   public TurnDrain(KubeApi api, WorkloadGate gate, TurnAction.Drain action) {
     this.node = action.nodeName();
-    this.reboots = action.version().equals(TurnAction.REBOOT);
+    this.reboots = action.goal().equals(TurnGoal.REBOOT);
     this.drain =
         new DrainNode(
             api, gate, new RemovalAction.Drain(node, action.eviction()), false, Next.none());

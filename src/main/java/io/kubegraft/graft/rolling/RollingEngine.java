@@ -13,10 +13,8 @@ import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.plan.rolling.LastReplica;
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.CertificateAction;
-import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.StoreAction;
 import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.WorkloadTerms;
 import io.kubegraft.problem.Code;
@@ -83,17 +81,14 @@ public final class RollingEngine {
 
   public Work around(Step step, Host host, Work work) {
     Action action = step.action();
-    if (action instanceof RemovalAction || action instanceof StoreAction.SetAside) {
+    if (action.has(Effect.StopsComponents.class)) {
       processes.remove(step.host());
     }
-    boolean joins = action instanceof Action.VerifyNode;
-    // After these, components are expected to be down until later steps.
-    boolean repairs =
-        action instanceof CertificateAction.Reviving || action instanceof StoreAction.SetAside;
-    if (repairs
+    boolean joins = action.has(Effect.AdmitsNode.class);
+    if (action.has(Effect.Repairs.class)
         || !(joins
             || step.drains()
-            || action instanceof TurnAction.Cordon
+            || action.has(Effect.BeginsTurn.class)
             || step.restartsComponents())) {
       return work;
     }
@@ -143,7 +138,7 @@ public final class RollingEngine {
               step.restartsKubelet() && found.filter(it -> !isInTurn(it)).isPresent();
           // A node's turn begins with its cordon: a hold after that would leave it cordoned.
           boolean begins =
-              (step.drains() || step.action() instanceof TurnAction.Cordon)
+              (step.drains() || step.action().has(Effect.BeginsTurn.class))
                   && found.filter(RollingEngine::isInTurn).isEmpty();
           Optional<Hold> outage = begins || restarts ? outage(node) : Optional.empty();
           return outage.or(() ->
@@ -174,7 +169,7 @@ public final class RollingEngine {
       Optional<Node> kubelet = step.restartsKubelet() ? api.nodes().named(node) : Optional.empty();
       Optional<Node> watched = kubelet.filter(it -> !isInTurn(it));
       Set<String> expected = new HashSet<>(components.stable());
-      if (step.action() instanceof RemovalAction.Demote) {
+      if (step.action().has(Effect.Demotes.class)) {
         expected.removeAll(Processes.CONTROL_PLANE);
       }
       kubelet.ifPresent(_ -> expected.add(Components.KUBELET));

@@ -117,7 +117,7 @@ public final class Trial {
     for (ApiServer server : probes.apiServers()) {
       switch (server.ready()) {
         case Health.Healthy _ -> servers.add(server);
-        case Health.Unhealthy(String why) -> attempts.add(silent(server, why));
+        case Health.Unhealthy(String why, _) -> attempts.add(silent(server, why));
         case Health.Unknown(String why) -> attempts.add(silent(server, why));
       }
     }

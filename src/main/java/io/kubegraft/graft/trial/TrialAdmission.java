@@ -1,15 +1,13 @@
 package io.kubegraft.graft.trial;
 
 import io.kubegraft.observe.api.TrialPods;
-import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Asks the cluster in a dry run whether it would admit the pods of a plan's trials. The trial is a
 /// node's last step: nobody should learn only there that it can't be made.
@@ -22,7 +20,8 @@ public final class TrialAdmission {
   /// @param node any node's host
   public static Optional<Note> note(List<Step> steps, TrialPods pods, Host node) {
     return steps.stream()
-        .flatMap(step -> tried(step.action()))
+        .flatMap(step -> step.action().effect(Effect.RunsSmokeTest.class).stream())
+        .map(Effect.RunsSmokeTest::node)
         .findFirst()
         .flatMap(
             name -> pods.refusal(name, USUAL_IMAGE).flatMap(_ -> pods.refusal(name, image(node))))
@@ -33,15 +32,6 @@ public final class TrialAdmission {
                     + ". The run would stop at the first smoke test. Allow pods with the label "
                     + TrialPods.SELECTOR
                     + " there, or use --skip-smoke-test"));
-  }
-
-  private static Stream<String> tried(Action action) {
-    if (action instanceof Action.VerifyNode verify && verify.trial().wanted()) {
-      return Stream.of(verify.nodeName());
-    }
-    return action instanceof TurnAction.Uncordon uncordon && uncordon.trial().wanted()
-        ? Stream.of(uncordon.nodeName())
-        : Stream.empty();
   }
 
   private static String image(Host node) {

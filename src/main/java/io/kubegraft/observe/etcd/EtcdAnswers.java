@@ -7,6 +7,7 @@ import io.kubegraft.cluster.value.Health;
 import io.kubegraft.cluster.value.Reported;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,12 +71,29 @@ final class EtcdAnswers {
   /// @param all members, for their names
   /// @param leader whom it follows, or 0
   static Health health(EtcdMember member, List<EtcdMember> all, JsonNode status, String leader) {
-    List<String> errors =
-        strings(status.path("errors")).stream().map(error -> error(member, all, error)).toList();
-    if (!errors.isEmpty()) {
-      return new Health.Unhealthy(String.join(", ", errors));
+    List<String> errors = strings(status.path("errors"));
+    Set<Health.Condition> conditions = EnumSet.noneOf(Health.Condition.class);
+    if (leader.equals("0")) {
+      conditions.add(Health.Condition.NO_LEADER);
     }
-    return leader.equals("0") ? new Health.Unhealthy("it sees no leader") : Health.healthy();
+    if (errors.isEmpty()) {
+      return conditions.isEmpty()
+          ? Health.healthy()
+          : new Health.Unhealthy("it sees no leader", conditions);
+    }
+    for (String error : errors) {
+      Matcher raised = ALARM.matcher(error);
+      if (raised.matches()) {
+        alarm(raised.group(2)).ifPresent(alarm -> conditions.add(alarm.condition()));
+      }
+    }
+    return new Health.Unhealthy(
+        errors.stream().map(error -> error(member, all, error)).collect(Collectors.joining(", ")),
+        conditions);
+  }
+
+  private static Optional<EtcdAlarm> alarm(String name) {
+    return Stream.of(EtcdAlarm.values()).filter(known -> known.name().equals(name)).findFirst();
   }
 
   private static String error(EtcdMember member, List<EtcdMember> all, String error) {
@@ -85,8 +103,7 @@ final class EtcdAnswers {
     }
     String id = hex(raised.group(1));
     String name = raised.group(2);
-    Optional<EtcdAlarm> alarm =
-        Stream.of(EtcdAlarm.values()).filter(known -> known.name().equals(name)).findFirst();
+    Optional<EtcdAlarm> alarm = alarm(name);
     return id.equals(member.id()) && alarm.isPresent()
         ? alarm.get().inWords()
         : "alarm "

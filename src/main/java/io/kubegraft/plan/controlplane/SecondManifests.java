@@ -1,15 +1,10 @@
 package io.kubegraft.plan.controlplane;
 
 import io.kubegraft.cluster.controlplane.Component;
-import io.kubegraft.plan.step.CompanionAction;
-import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.Disruption;
-import io.kubegraft.plan.step.Reconfigure;
-import io.kubegraft.plan.step.RecoveryAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Refusal;
-import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Shell;
@@ -45,23 +40,14 @@ public final class SecondManifests {
   }
 
   private static List<String> changedBy(Step step) {
-    if (step.action() instanceof UpgradeAction.ControlPlane) {
-      return OF_KUBEADM;
+    if (step.action().has(Effect.RedirectsApiServer.class)
+        && step.disrupts() instanceof Disruption.Restarts) {
+      return List.of(Component.Name.API_SERVER.program());
     }
-    if (step.action() instanceof CompanionAction.Member member && member.inPod()) {
-      return List.of("etcd");
-    }
-    if (step.action() instanceof Reconfigure change) {
-      return change.restarts().filter(_ -> change.subject().isServer()).stream().toList();
-    }
-    if (step.action() instanceof RemovalAction.LeaveAddress leave) {
-      return leave.parts();
-    }
-    return step.disrupts() instanceof Disruption.Restarts
-            && (step.action() instanceof ControlPlaneAction.UpdateApiServer
-                || step.action() instanceof RecoveryAction.Follow)
-        ? List.of(Component.Name.API_SERVER.program())
-        : List.of();
+    return step.action()
+        .effect(Effect.ChangesManifests.class)
+        .map(Effect.ChangesManifests::names)
+        .orElse(List.of());
   }
 
   /// @param changed names of manifests, without their ending

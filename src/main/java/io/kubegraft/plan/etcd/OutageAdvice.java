@@ -162,7 +162,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
     private static String host(Outage.Seen seen) {
       return switch (seen.login()) {
         case Health.Healthy() -> "up" + seen.api().map(Reading::apiServer).orElse("");
-        case Health.Unhealthy(String why) -> why;
+        case Health.Unhealthy(String why, _) -> why;
         case Health.Unknown(String why) -> why;
       };
     }
@@ -189,7 +189,7 @@ public record OutageAdvice(Code code, String headline, List<String> facts, Next 
     private static String why(Health health) {
       return switch (health) {
         case Health.Healthy() -> "healthy";
-        case Health.Unhealthy(String why) -> why;
+        case Health.Unhealthy(String why, _) -> why;
         case Health.Unknown(String why) -> why;
       };
     }

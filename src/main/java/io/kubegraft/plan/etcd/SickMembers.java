@@ -99,7 +99,7 @@ public final class SickMembers {
   private static String why(EtcdMember member) {
     return switch (member.health()) {
       case Health.Healthy() -> "healthy";
-      case Health.Unhealthy(String why) -> why;
+      case Health.Unhealthy(String why, _) -> why;
       case Health.Unknown(String why) -> why;
     };
   }

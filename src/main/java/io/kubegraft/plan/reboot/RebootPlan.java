@@ -31,6 +31,7 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import java.util.ArrayList;
@@ -187,22 +188,19 @@ public final class RebootPlan {
                 new Scope.Accepted(false, false, wanted.daemonSets())))
         .ifPresent(refusals::add);
     state.nodes().stream()
-        .filter(node ->
-            !node.labels()
-                .getOrDefault(TurnAction.LABEL, TurnAction.REBOOT)
-                .equals(TurnAction.REBOOT))
+        .filter(node -> !TurnGoal.of(node).orElse(TurnGoal.REBOOT).equals(TurnGoal.REBOOT))
         .findFirst()
         .ifPresent(node ->
             refusals.add(
                 new Refusal(
                     Code.REBOOT,
-                    (TurnAction.RECONFIGURE.equals(node.labels().get(TurnAction.LABEL))
+                    (TurnGoal.of(node).orElseThrow().equals(TurnGoal.RECONFIGURE)
                             ? "the reconfiguration"
                             : "the upgrade")
                         + " of node "
                         + node.name()
                         + " is not finished",
-                    TurnAction.finishing(node.labels().getOrDefault(TurnAction.LABEL, "")))));
+                    TurnGoal.of(node).orElseThrow().command())));
     return refusals;
   }
 
@@ -271,7 +269,7 @@ public final class RebootPlan {
           List.of(
               section.add(
                   name,
-                  new TurnAction.Cordon(host.nodeName(), TurnAction.REBOOT),
+                  new TurnAction.Cordon(host.nodeName(), TurnGoal.REBOOT),
                   "its pods must not return before it is ready",
                   last));
     }
@@ -281,7 +279,7 @@ public final class RebootPlan {
           List.of(
               section.add(
                   name,
-                  new TurnAction.Drain(host.nodeName(), TurnAction.REBOOT, wanted.eviction()),
+                  new TurnAction.Drain(host.nodeName(), TurnGoal.REBOOT, wanted.eviction()),
                   pods.isEmpty()
                       ? Disruption.none()
                       : new Disruption.Evicts(PodInfo.workloads(pods), name),
@@ -331,7 +329,7 @@ public final class RebootPlan {
         host.name(),
         new TurnAction.Uncordon(
             host.nodeName(),
-            TurnAction.REBOOT,
+            TurnGoal.REBOOT,
             broken,
             wanted.daemonSets().stream().sorted().toList(),
             trial),

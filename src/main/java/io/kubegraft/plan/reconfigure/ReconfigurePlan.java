@@ -26,6 +26,7 @@ import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.settings.DesiredValue;
@@ -39,7 +40,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -207,7 +207,7 @@ public final class ReconfigurePlan {
     return host.settings()
         .node()
         .filter(it ->
-            TurnAction.RECONFIGURE.equals(it.labels().get(TurnAction.LABEL))
+            TurnGoal.of(it).filter(TurnGoal.RECONFIGURE::equals).isPresent()
                 || it.labels().containsKey(TurnAction.DRAINED))
         .isPresent();
   }
@@ -225,7 +225,7 @@ public final class ReconfigurePlan {
         next(
             phase,
             host.name(),
-            new TurnAction.Cordon(node, TurnAction.RECONFIGURE),
+            new TurnAction.Cordon(node, TurnGoal.RECONFIGURE),
             Disruption.none(),
             "its pods must not return before it is ready");
       }
@@ -233,7 +233,7 @@ public final class ReconfigurePlan {
       next(
           phase,
           host.name(),
-          new TurnAction.Drain(node, TurnAction.RECONFIGURE, request.eviction()),
+          new TurnAction.Drain(node, TurnGoal.RECONFIGURE, request.eviction()),
           pods.isEmpty()
               ? Disruption.none()
               : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
@@ -258,7 +258,7 @@ public final class ReconfigurePlan {
           host.name(),
           new TurnAction.Uncordon(
               node,
-              TurnAction.RECONFIGURE,
+              TurnGoal.RECONFIGURE,
               BrokenDaemonSets.everywhere(state),
               List.of(),
               NodeTrial.SKIPPED),
@@ -346,14 +346,14 @@ public final class ReconfigurePlan {
       state
           .nodes()
           .forEach(node ->
-              Optional.ofNullable(node.labels().get(TurnAction.LABEL))
-                  .filter(it -> !it.equals(TurnAction.RECONFIGURE))
+              TurnGoal.of(node)
+                  .filter(it -> !it.equals(TurnGoal.RECONFIGURE))
                   .ifPresent(turn ->
                       refusals.add(
                           new Refusal(
                               Code.RECONFIGURE,
                               "the upgrade or reboot of node " + node.name() + " is not finished",
-                              TurnAction.finishing(turn)))));
+                              turn.command()))));
     }
     return refusals;
   }

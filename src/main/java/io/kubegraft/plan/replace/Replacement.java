@@ -18,7 +18,7 @@ import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.Newcomers;
 import io.kubegraft.plan.role.RemovalRequest;
 import io.kubegraft.plan.role.Scope;
-import io.kubegraft.plan.step.ControlPlaneAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
@@ -190,8 +190,8 @@ public final class Replacement {
             .anyMatch(step ->
                 step.action() instanceof EtcdAction.Promote
                     || step.action()
-                        .controlPlaneJoin()
-                        .filter(ControlPlaneAction.JoinControlPlane::stacked)
+                        .effect(Effect.JoinsControlPlane.class)
+                        .filter(Effect.JoinsControlPlane::addsMember)
                         .isPresent());
     return new RemovalRequest(
         old.names(),

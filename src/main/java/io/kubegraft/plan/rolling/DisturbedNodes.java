@@ -6,11 +6,9 @@ import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.node.Capacity;
-import io.kubegraft.plan.step.Action;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Eviction;
-import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.TurnAction;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +29,7 @@ public record DisturbedNodes(
     List<Set<String>> drained, List<String> restarted, List<PodInfo> evicted, boolean gainsNode) {
 
   /// @param nodes by inventory name
-  /// @param restartedPods the pods of a {@link TrustAction.RestartPods}
+  /// @param restartedPods the pods of a {@link Effect.RestartsPods}
   public static DisturbedNodes of(
       Plan plan,
       Function<String, Optional<Node>> nodes,
@@ -40,10 +38,9 @@ public record DisturbedNodes(
     Set<String> removed = new LinkedHashSet<>();
     Set<String> restarted = new LinkedHashSet<>();
     for (Step step : plan.steps()) {
-      if (step.action() instanceof TurnAction.Drain drain) {
-        turns.add(drain.nodeName());
-      } else if (step.action() instanceof RemovalAction.Drain drain) {
-        removed.add(drain.nodeName());
+      Optional<Effect.Drains> drain = step.action().effect(Effect.Drains.class);
+      if (drain.isPresent()) {
+        (drain.get().returns() ? turns : removed).add(drain.get().node());
       } else if (step.restartsKubelet()) {
         nodes
             .apply(step.host())
@@ -58,15 +55,12 @@ public record DisturbedNodes(
         Stream.concat(turns.stream().map(Set::of), Stream.of(removed).filter(it -> !it.isEmpty()))
             .toList(),
         List.copyOf(restarted),
-        plan.steps().stream()
-            .flatMap(step ->
-                step.action() instanceof TrustAction.RestartPods pods
-                    ? Stream.of(pods.eviction())
-                    : Stream.empty())
+        plan.effects(Effect.RestartsPods.class)
+            .map(Effect.RestartsPods::eviction)
             .findFirst()
             .map(restartedPods)
             .orElse(List.of()),
-        plan.steps().stream().anyMatch(step -> step.action() instanceof Action.Join));
+        plan.steps().stream().anyMatch(step -> step.action().has(Effect.JoinsWorker.class)));
   }
 
   /// The drained groups, then each restarted node.

@@ -12,6 +12,12 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import io.kubegraft.cluster.host.DnsClient;
 import io.kubegraft.plan.host.Expectations;
 import io.kubegraft.plan.host.Mend;
+import io.kubegraft.plan.step.Effect.AdmitsNode;
+import io.kubegraft.plan.step.Effect.ChangesNothing;
+import io.kubegraft.plan.step.Effect.JoinsWorker;
+import io.kubegraft.plan.step.Effect.PreparesHost;
+import io.kubegraft.plan.step.Effect.RunsSmokeTest;
+import io.kubegraft.plan.step.Effect.Verifies;
 import io.kubegraft.problem.Code;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,15 +81,34 @@ public sealed interface Action
     return false;
   }
 
-  /// Whether it may restart its host's kubelet although its {@link Disruption} does not say so.
-  default boolean restartsKubelet() {
-    return false;
+  default boolean has(Class<? extends Effect> effect) {
+    return effect(effect).isPresent();
   }
 
-  /// The join by which its host becomes a control plane, whether it is blank or a worker.
-  default Optional<ControlPlaneAction.JoinControlPlane> controlPlaneJoin() {
+  default <E extends Effect> Optional<E> effect(Class<E> type) {
+    for (Effect effect : handling().effects()) {
+      if (type.isInstance(effect)) {
+        return Optional.of(type.cast(effect));
+      }
+    }
     return Optional.empty();
   }
+
+  /// The Kubernetes version that the step upgrades to, for the plan's summary.
+  default Optional<String> targetVersion() {
+    return Optional.empty();
+  }
+
+  /// The summary of a plan that has this step, where counting hosts would not describe it.
+  default Optional<String> planSummary(Extent extent) {
+    return Optional.empty();
+  }
+
+  /// How far a plan reaches, in words such as `3 hosts`.
+  ///
+  /// @param host of the step
+  /// @param hostsOfKind those that have a step of the same kind
+  record Extent(String host, String changedHosts, String hostsOfKind) {}
 
   /// What it does, without what {@link #details} lists.
   default String headline() {
@@ -123,7 +148,12 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "prepare", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "prepare",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new PreparesHost()));
     }
 
     @Override
@@ -162,7 +192,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "packages", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "packages", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -181,7 +211,12 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "optional-packages", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "optional-packages",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -247,7 +282,7 @@ public sealed interface Action
 
     @Override
     public Handling handling() {
-      return new Handling("files", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("files", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -288,7 +323,8 @@ public sealed interface Action
 
     @Override
     public Handling handling() {
-      return new Handling("node-programs", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "node-programs", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -315,7 +351,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "runtime", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "runtime", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -348,7 +384,7 @@ public sealed interface Action
 
     @Override
     public Handling handling() {
-      return new Handling("images", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST)
+      return new Handling("images", COPIES, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of())
           .usually(20);
     }
 
@@ -409,7 +445,13 @@ public sealed interface Action
 
     @Override
     public Handling handling() {
-      return new Handling("join", JOINS, BY_THE_COORDINATOR, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "join",
+          JOINS,
+          BY_THE_COORDINATOR,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new JoinsWorker()));
     }
 
     @Override
@@ -462,7 +504,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "kubelet", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "kubelet", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -527,7 +569,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "finish", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "finish", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -578,7 +620,14 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "verify", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "verify",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          trial.wanted()
+              ? List.of(new AdmitsNode(), new RunsSmokeTest(nodeName))
+              : List.of(new AdmitsNode()));
     }
 
     @Override
@@ -628,7 +677,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "own-name", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
+          "own-name", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -657,7 +706,12 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "local-proxy", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
+          "local-proxy",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -676,7 +730,7 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "service", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
+          "service", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -700,7 +754,12 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-          "serving-certificate", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, UPDATES_HOST);
+          "serving-certificate",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -716,7 +775,12 @@ public sealed interface Action
     @Override
     public Handling handling() {
       return new Handling(
-              "recheck", Handling.Lane.OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST)
+              "recheck",
+              Handling.Lane.OPEN,
+              IF_IT_DISRUPTS,
+              WITHOUT_WATCH,
+              CHANGES_HOST,
+              List.of(new Verifies(), new ChangesNothing()))
           .usually(0);
     }
 

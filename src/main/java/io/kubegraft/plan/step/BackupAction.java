@@ -7,6 +7,10 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.plan.step.Effect.FinishesRestore;
+import io.kubegraft.plan.step.Effect.StartsApi;
+import io.kubegraft.plan.step.Effect.StopsApi;
+import io.kubegraft.plan.step.Effect.WritesBackup;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +38,13 @@ public sealed interface BackupAction extends Action {
       implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("backup", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "backup", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of(new WritesBackup()));
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("back up the cluster");
     }
 
     @Override
@@ -56,7 +66,8 @@ public sealed interface BackupAction extends Action {
   record Send(String file, String backup, long bytes) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("send-snapshot", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "send-snapshot", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -72,7 +83,8 @@ public sealed interface BackupAction extends Action {
   record Stage(MemberData.RestoreMark mark, long bump, List<String> kept) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("restore-stage", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "restore-stage", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -85,7 +97,13 @@ public sealed interface BackupAction extends Action {
   record Stop(String file) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("control-plane-off", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "control-plane-off",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new StopsApi()));
     }
 
     @Override
@@ -104,7 +122,8 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("stop-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "stop-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -128,7 +147,8 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("etcd-swap", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-swap", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -141,7 +161,8 @@ public sealed interface BackupAction extends Action {
   record Start() implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("etcd-start", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-start", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -154,7 +175,13 @@ public sealed interface BackupAction extends Action {
   record Settle(int members, long revision, List<String> locks) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("etcd-settle", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-settle",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new StopsApi()));
     }
 
     @Override
@@ -169,7 +196,13 @@ public sealed interface BackupAction extends Action {
   record Serve(boolean anew) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("control-plane-on", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "control-plane-on",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new StartsApi()));
     }
 
     @Override
@@ -184,7 +217,8 @@ public sealed interface BackupAction extends Action {
   record RestartNode(String nodeName, String through, boolean kubelet) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("node-restart", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "node-restart", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -213,7 +247,8 @@ public sealed interface BackupAction extends Action {
   record AwaitPods(String nodeName, String through, List<String> replaced) implements BackupAction {
     @Override
     public Handling handling() {
-      return new Handling("node-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "node-pods", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -245,7 +280,18 @@ public sealed interface BackupAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("restored", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "restored",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new FinishesRestore()));
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("restore the whole cluster from a backup");
     }
 
     @Override

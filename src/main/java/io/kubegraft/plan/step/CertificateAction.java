@@ -12,6 +12,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.certificates.CertificateUse;
 import io.kubegraft.plan.step.Disruption.Restarts;
+import io.kubegraft.plan.step.Effect.Repairs;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Optional;
@@ -148,7 +149,8 @@ public sealed interface CertificateAction extends Action {
           quiet ? OPEN : PROXIES,
           quiet ? IF_IT_DISRUPTS : BY_THE_COORDINATOR,
           core ? WITH_WATCH : WITHOUT_WATCH,
-          CHANGES_HOST);
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -162,7 +164,7 @@ public sealed interface CertificateAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "loopback", ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST);
+          "loopback", ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -188,7 +190,8 @@ public sealed interface CertificateAction extends Action {
   record Install(Batch batch) implements Installing, Reviving {
     @Override
     public Handling handling() {
-      return new Handling("revive", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "revive", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of(new Repairs()));
     }
 
     @Override
@@ -207,7 +210,8 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("prove", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "prove", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of(new Repairs()));
     }
 
     @Override
@@ -225,7 +229,8 @@ public sealed interface CertificateAction extends Action {
   record Extend(Longer ca, String key, long days) implements CertificateAction {
     @Override
     public Handling handling() {
-      return new Handling("extend-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "extend-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -248,7 +253,8 @@ public sealed interface CertificateAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("revive-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "revive-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of(new Repairs()));
     }
 
     @Override
@@ -282,7 +288,7 @@ public sealed interface CertificateAction extends Action {
       implements CertificateAction {
     @Override
     public Handling handling() {
-      return new Handling("request", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("request", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override

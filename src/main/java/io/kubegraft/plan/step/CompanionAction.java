@@ -6,8 +6,11 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.AffectsAllNodes;
+import io.kubegraft.plan.step.Effect.ChangesManifests;
 import io.kubegraft.problem.Next;
 import io.kubegraft.release.Companion;
+import java.util.List;
 
 /// What a step does to bring etcd, containerd, runc or CoreDNS to another version. Its {@link
 /// #version} is that of the Kubernetes with which it goes.
@@ -43,7 +46,8 @@ public sealed interface CompanionAction extends UpgradeAction {
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              inPod ? List.of(new ChangesManifests(List.of("etcd"))) : List.of())
           .usually(20);
     }
 
@@ -62,7 +66,12 @@ public sealed interface CompanionAction extends UpgradeAction {
     @Override
     public Handling handling() {
       return new Handling(
-              "new-containerd", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+              "new-containerd",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of())
           .usually(5);
     }
 
@@ -90,7 +99,8 @@ public sealed interface CompanionAction extends UpgradeAction {
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              List.of())
           .usually(1);
     }
 
@@ -119,7 +129,8 @@ public sealed interface CompanionAction extends UpgradeAction {
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              List.of(new AffectsAllNodes()))
           .usually(10);
     }
 

@@ -10,6 +10,11 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.AffectsAllNodes;
+import io.kubegraft.plan.step.Effect.JoinsControlPlane;
+import io.kubegraft.plan.step.Effect.RedirectsApiServer;
+import io.kubegraft.plan.step.Effect.RedirectsKubelet;
+import io.kubegraft.plan.step.Effect.RestartsKubelet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +26,8 @@ import java.util.stream.Stream;
 
 /// Steps that make a host a control plane, and those by which the others learn of it.
 public sealed interface ControlPlaneAction extends Action {
+  String KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
+
   /// Brings the ClusterConfiguration in ConfigMap kube-system/kubeadm-config up to date: it is what
   /// a joining control plane starts from.
   ///
@@ -47,7 +54,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "kubeadm-config", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "kubeadm-config",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -84,7 +96,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "cluster-info", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "cluster-info",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -102,14 +119,18 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public boolean restartsKubelet() {
-      return servers.containsKey("/etc/kubernetes/kubelet.conf");
-    }
-
-    @Override
     public Handling handling() {
       return new Handling(
-          "kubeconfigs", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "kubeconfigs",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          servers.containsKey(KUBELET_CONF)
+              ? List.of(
+                  new RestartsKubelet(),
+                  new RedirectsKubelet(servers.getOrDefault(KUBELET_CONF, "")))
+              : List.of());
     }
 
     @Override
@@ -146,7 +167,8 @@ public sealed interface ControlPlaneAction extends Action {
           ALONE_IF_IT_DISRUPTS,
           IF_IT_DISRUPTS,
           WITH_WATCH,
-          UPDATES_HOST);
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -160,7 +182,7 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "certificate", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "certificate", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -187,14 +209,14 @@ public sealed interface ControlPlaneAction extends Action {
     }
 
     @Override
-    public boolean restartsKubelet() {
-      return new Kubeconfigs(servers).restartsKubelet();
-    }
-
-    @Override
     public Handling handling() {
       return new Handling(
-          "endpoint", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "endpoint",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          servers.containsKey(KUBELET_CONF) ? List.of(new RestartsKubelet()) : List.of());
     }
 
     @Override
@@ -220,7 +242,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "kube-proxy", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "kube-proxy",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          List.of(new AffectsAllNodes()));
     }
 
     @Override
@@ -243,7 +270,8 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("shared", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "shared", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -307,12 +335,13 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("join", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
-    }
-
-    @Override
-    public Optional<JoinControlPlane> controlPlaneJoin() {
-      return Optional.of(this);
+      return new Handling(
+          "join",
+          ALONE,
+          ALWAYS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new JoinsControlPlane(nodeName, address, taints.isEmpty(), stacked)));
     }
 
     @Override
@@ -387,7 +416,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "renewal-slot", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "renewal-slot",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -416,17 +450,15 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("promote-worker", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
-    }
-
-    @Override
-    public boolean restartsKubelet() {
-      return true;
-    }
-
-    @Override
-    public Optional<JoinControlPlane> controlPlaneJoin() {
-      return Optional.of(join);
+      return new Handling(
+          "promote-worker",
+          ALONE,
+          ALWAYS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(
+              new JoinsControlPlane(join.nodeName(), join.address(), false, join.stacked()),
+              new RestartsKubelet()));
     }
 
     @Override
@@ -474,7 +506,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "apiserver", ALONE_WITHOUT_JOINS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "apiserver",
+          ALONE_WITHOUT_JOINS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          UPDATES_HOST,
+          List.of(new RedirectsApiServer(Optional.of(nodeName))));
     }
 
     @Override
@@ -507,7 +544,8 @@ public sealed interface ControlPlaneAction extends Action {
           ALONE_IF_IT_DISRUPTS,
           IF_IT_DISRUPTS,
           WITH_WATCH,
-          UPDATES_HOST);
+          UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -534,7 +572,7 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("proxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+      return new Handling("proxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -573,7 +611,7 @@ public sealed interface ControlPlaneAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("haproxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+      return new Handling("haproxy", PROXIES, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -605,7 +643,7 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "keepalived", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "keepalived", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -658,7 +696,12 @@ public sealed interface ControlPlaneAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "share-address", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "share-address",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override

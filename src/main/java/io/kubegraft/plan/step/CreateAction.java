@@ -2,6 +2,7 @@ package io.kubegraft.plan.step;
 
 import io.kubegraft.cluster.host.CreationState;
 import io.kubegraft.layout.LayoutFile;
+import io.kubegraft.plan.step.Effect.CreatesCluster;
 import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,14 @@ import java.util.SortedMap;
 /// Steps that set up a new cluster, or a node that can't copy its binaries from another.
 public sealed interface CreateAction extends Action {
   /// They disrupt nothing, so only their prerequisites hold them back.
-  private static Handling open(String kind) {
+  private static Handling open(String kind, List<Effect> effects) {
     return new Handling(
         kind,
         Handling.Lane.OPEN,
         Handling.Guarded.IF_IT_DISRUPTS,
         Handling.Watched.WITHOUT_WATCH,
-        Handling.Purpose.CHANGES_HOST);
+        Handling.Purpose.CHANGES_HOST,
+        effects);
   }
 
   /// Fails unless the host is as it was when the plan was made.
@@ -27,7 +29,7 @@ public sealed interface CreateAction extends Action {
       implements CreateAction {
     @Override
     public Handling handling() {
-      return open("claim");
+      return open("claim", List.of());
     }
 
     @Override
@@ -39,7 +41,7 @@ public sealed interface CreateAction extends Action {
   record Upload(UpgradeAction.SendRelease release) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("upload");
+      return open("upload", List.of());
     }
 
     @Override
@@ -70,7 +72,7 @@ public sealed interface CreateAction extends Action {
   record Install(String version, List<String> files) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("install");
+      return open("install", List.of());
     }
 
     @Override
@@ -82,7 +84,7 @@ public sealed interface CreateAction extends Action {
   record WriteFiles(String title, List<LayoutFile> files) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("configure");
+      return open("configure", List.of());
     }
 
     @Override
@@ -102,7 +104,7 @@ public sealed interface CreateAction extends Action {
       implements CreateAction {
     @Override
     public Handling handling() {
-      return open("restore-files");
+      return open("restore-files", List.of());
     }
 
     @Override
@@ -120,7 +122,7 @@ public sealed interface CreateAction extends Action {
   record EtcdCa() implements CreateAction {
     @Override
     public Handling handling() {
-      return open("etcd-ca");
+      return open("etcd-ca", List.of());
     }
 
     @Override
@@ -134,7 +136,7 @@ public sealed interface CreateAction extends Action {
   record ClusterKeys(String server, String encryption) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("cluster-keys");
+      return open("cluster-keys", List.of());
     }
 
     @Override
@@ -147,7 +149,7 @@ public sealed interface CreateAction extends Action {
   record RestoreMember(String token, long bump) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("etcd-restore");
+      return open("etcd-restore", List.of());
     }
 
     @Override
@@ -159,7 +161,7 @@ public sealed interface CreateAction extends Action {
   record StartMember(String name) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("etcd-bootstrap");
+      return open("etcd-bootstrap", List.of());
     }
 
     @Override
@@ -179,7 +181,7 @@ public sealed interface CreateAction extends Action {
 
     @Override
     public Handling handling() {
-      return open("init");
+      return open("init", List.of());
     }
 
     @Override
@@ -192,7 +194,7 @@ public sealed interface CreateAction extends Action {
   record AwaitEndpoint(String endpoint, Optional<String> address) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("load-balancer");
+      return open("load-balancer", List.of());
     }
 
     @Override
@@ -204,7 +206,7 @@ public sealed interface CreateAction extends Action {
   record KubeProxy(String endpoint) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("kube-proxy-install");
+      return open("kube-proxy-install", List.of());
     }
 
     @Override
@@ -216,7 +218,7 @@ public sealed interface CreateAction extends Action {
   record Manifest(String title, String text) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("manifest");
+      return open("manifest", List.of());
     }
 
     @Override
@@ -231,7 +233,7 @@ public sealed interface CreateAction extends Action {
       implements CreateAction {
     @Override
     public Handling handling() {
-      return open("chart");
+      return open("chart", List.of());
     }
 
     @Override
@@ -248,7 +250,7 @@ public sealed interface CreateAction extends Action {
       implements CreateAction {
     @Override
     public Handling handling() {
-      return open("adopt");
+      return open("adopt", List.of());
     }
 
     @Override
@@ -264,7 +266,7 @@ public sealed interface CreateAction extends Action {
   record RestartNetwork(String nodeName, String through) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("network-restart");
+      return open("network-restart", List.of());
     }
 
     @Override
@@ -276,7 +278,7 @@ public sealed interface CreateAction extends Action {
   record AwaitNode(String nodeName) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("node-ready");
+      return open("node-ready", List.of());
     }
 
     @Override
@@ -289,7 +291,7 @@ public sealed interface CreateAction extends Action {
   record Deployment(String name, int replicas) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("deployment");
+      return open("deployment", List.of());
     }
 
     @Override
@@ -304,7 +306,7 @@ public sealed interface CreateAction extends Action {
   record SmokeTest(String nodeName, Optional<NodeTrial.Sibling> peer) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("smoke-test");
+      return open("smoke-test", List.of());
     }
 
     @Override
@@ -320,7 +322,12 @@ public sealed interface CreateAction extends Action {
   record HandOver(String summary) implements CreateAction {
     @Override
     public Handling handling() {
-      return open("bootstrapped");
+      return open("bootstrapped", List.of(new CreatesCluster()));
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of(summary);
     }
 
     @Override
@@ -332,7 +339,7 @@ public sealed interface CreateAction extends Action {
   record Complete() implements CreateAction {
     @Override
     public Handling handling() {
-      return open("created");
+      return open("created", List.of());
     }
 
     @Override

@@ -7,6 +7,10 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.AddsLearner;
+import io.kubegraft.plan.step.Effect.AffectsAllNodes;
+import io.kubegraft.plan.step.Effect.PromotesLearner;
+import io.kubegraft.plan.step.Effect.TakesSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +37,12 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-              "snapshot", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST)
+              "snapshot",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS,
+              WITH_WATCH,
+              UPDATES_HOST,
+              List.of(new TakesSnapshot()))
           .usually(1);
     }
 
@@ -72,7 +81,12 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-certificates", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "etcd-certificates",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -127,7 +141,8 @@ public sealed interface EtcdAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("etcd-files", ETCD_COPIES, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-files", ETCD_COPIES, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -161,7 +176,12 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-preflight", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "etcd-preflight",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -194,7 +214,12 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "learner", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "learner",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new AddsLearner()));
     }
 
     @Override
@@ -217,7 +242,12 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "promote", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "promote",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new PromotesLearner()));
     }
 
     @Override
@@ -234,7 +264,7 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "take-back", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "take-back", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -260,7 +290,7 @@ public sealed interface EtcdAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-env", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST);
+          "etcd-env", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, UPDATES_HOST, List.of());
     }
 
     @Override
@@ -287,7 +317,8 @@ public sealed interface EtcdAction extends Action {
           ALONE_IF_IT_DISRUPTS,
           IF_IT_DISRUPTS,
           Handling.Watched.WITHOUT_WATCH,
-          CHANGES_HOST);
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -326,7 +357,8 @@ public sealed interface EtcdAction extends Action {
           Handling.Lane.PROXIES,
           IF_IT_DISRUPTS,
           Handling.Watched.WITHOUT_WATCH,
-          Handling.Purpose.UPDATES_HOST);
+          Handling.Purpose.UPDATES_HOST,
+          List.of());
     }
 
     @Override
@@ -360,7 +392,8 @@ public sealed interface EtcdAction extends Action {
           ALONE_IF_IT_DISRUPTS,
           IF_IT_DISRUPTS,
           WITH_WATCH,
-          Handling.Purpose.UPDATES_HOST);
+          Handling.Purpose.UPDATES_HOST,
+          List.of(new AffectsAllNodes()));
     }
 
     @Override

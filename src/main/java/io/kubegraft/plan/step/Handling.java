@@ -1,5 +1,6 @@
 package io.kubegraft.plan.step;
 
+import java.util.List;
 import java.util.OptionalInt;
 
 /// How a run treats a kind of step. Each {@link Action} states all of it: nothing has a default.
@@ -12,13 +13,20 @@ public record Handling(
     Guarded guarded,
     Watched watched,
     Purpose purpose,
+    List<Effect> effects,
     OptionalInt usualSeconds) {
-  public Handling(String kind, Lane lane, Guarded guarded, Watched watched, Purpose purpose) {
-    this(kind, lane, guarded, watched, purpose, OptionalInt.empty());
+  public Handling(
+      String kind,
+      Lane lane,
+      Guarded guarded,
+      Watched watched,
+      Purpose purpose,
+      List<Effect> effects) {
+    this(kind, lane, guarded, watched, purpose, effects, OptionalInt.empty());
   }
 
   Handling usually(int seconds) {
-    return new Handling(kind, lane, guarded, watched, purpose, OptionalInt.of(seconds));
+    return new Handling(kind, lane, guarded, watched, purpose, effects, OptionalInt.of(seconds));
   }
 
   /// Beside which other steps it may run.

@@ -7,6 +7,7 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.Verifies;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +45,7 @@ public sealed interface RebootAction extends Action {
   record Run(String command, int seconds) implements RebootAction {
     @Override
     public Handling handling() {
-      return new Handling("run", OPEN, ALWAYS, WITH_WATCH, CHANGES_HOST).usually(60);
+      return new Handling("run", OPEN, ALWAYS, WITH_WATCH, CHANGES_HOST, List.of()).usually(60);
     }
 
     @Override
@@ -59,8 +60,14 @@ public sealed interface RebootAction extends Action {
       implements RebootAction {
     @Override
     public Handling handling() {
-      return new Handling("reboot", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "reboot", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST, List.of())
           .usually(180);
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("reboot " + extent.hostsOfKind());
     }
 
     @Override
@@ -73,7 +80,9 @@ public sealed interface RebootAction extends Action {
   record Return(String round, Duties duties) implements RebootAction {
     @Override
     public Handling handling() {
-      return new Handling("return", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST).usually(60);
+      return new Handling(
+              "return", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of(new Verifies()))
+          .usually(60);
     }
 
     @Override

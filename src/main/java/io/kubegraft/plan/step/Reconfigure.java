@@ -79,7 +79,33 @@ public record Reconfigure(Store store, String nodeName, List<Edit> edits, String
         store == Store.HOST && subject().isServer()
             ? Handling.Watched.WITH_WATCH
             : Handling.Watched.WITHOUT_WATCH,
-        Handling.Purpose.CHANGES_HOST);
+        Handling.Purpose.CHANGES_HOST,
+        declaredEffects());
+  }
+
+  private List<Effect> declaredEffects() {
+    Effect settings = new Effect.ChangesSettings();
+    return switch (store) {
+      case HOST ->
+          subject().isServer()
+              ? List.of(
+                  settings,
+                  new Effect.AffectsAllNodes(),
+                  new Effect.ChangesManifests(List.of(subject().title())))
+              : List.of(settings);
+      case KUBE_PROXY_MAP, COREDNS_MAP, NODE_CACHE_MAP ->
+          List.of(settings, new Effect.AffectsAllNodes());
+      case KUBEADM_FILE, KUBEADM_MAP, KUBELET_MAP -> List.of(settings);
+    };
+  }
+
+  @Override
+  public Optional<String> planSummary(Extent extent) {
+    if (mode == Mode.NEW_NODE) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        (change.isEmpty() ? "roll back" : "change") + " settings on " + extent.changedHosts());
   }
 
   @Override

@@ -5,7 +5,11 @@ import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 
+import io.kubegraft.plan.step.Effect.RedirectsApiServer;
+import io.kubegraft.plan.step.Effect.StartsApi;
+import io.kubegraft.plan.step.Effect.StopsApi;
 import java.util.List;
+import java.util.Optional;
 
 /// What a step does to a cluster whose etcd has lost its quorum for good. Each needs its host
 /// alone: there is no API to ask.
@@ -17,7 +21,12 @@ public sealed interface RecoveryAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "stand-aside", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "stand-aside",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new Effect.RecoversQuorum()));
     }
 
     @Override
@@ -31,7 +40,12 @@ public sealed interface RecoveryAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "copy-data", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "copy-data",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new Effect.RecoversQuorum()));
     }
 
     @Override
@@ -48,7 +62,12 @@ public sealed interface RecoveryAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "alone", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "alone",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new Effect.RecoversQuorum()));
     }
 
     @Override
@@ -66,7 +85,12 @@ public sealed interface RecoveryAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "restore", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "restore",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new Effect.RecoversQuorum(), new StopsApi()));
     }
 
     @Override
@@ -89,7 +113,15 @@ public sealed interface RecoveryAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "follow", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "follow",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(
+              new Effect.RecoversQuorum(),
+              new StartsApi(),
+              new RedirectsApiServer(Optional.empty())));
     }
 
     @Override

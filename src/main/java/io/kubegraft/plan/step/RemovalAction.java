@@ -8,6 +8,16 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
 import io.kubegraft.cluster.controlplane.ApiFront;
+import io.kubegraft.plan.step.Effect.ChangesManifests;
+import io.kubegraft.plan.step.Effect.DeletesNode;
+import io.kubegraft.plan.step.Effect.Demotes;
+import io.kubegraft.plan.step.Effect.Drains;
+import io.kubegraft.plan.step.Effect.ReleasesVirtualIp;
+import io.kubegraft.plan.step.Effect.RemovesHost;
+import io.kubegraft.plan.step.Effect.RemovesMember;
+import io.kubegraft.plan.step.Effect.RestartsKubelet;
+import io.kubegraft.plan.step.Effect.StopsApi;
+import io.kubegraft.plan.step.Effect.StopsComponents;
 import io.kubegraft.problem.Code;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +47,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "cordon", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "cordon",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost()));
     }
 
     @Override
@@ -61,7 +76,13 @@ public sealed interface RemovalAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("drain", DRAINS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "drain",
+          DRAINS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new Drains(nodeName, false)));
     }
 
     @Override
@@ -88,7 +109,16 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "leave-address", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "leave-address",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(
+              new RemovesHost(),
+              new StopsComponents(),
+              new ReleasesVirtualIp(),
+              new ChangesManifests(parts)));
     }
 
     @Override
@@ -114,7 +144,14 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-remove", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+          "etcd-remove",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          nodeStays
+              ? List.of(new StopsComponents(), new RemovesMember(id, dead))
+              : List.of(new RemovesHost(), new StopsComponents(), new RemovesMember(id, dead)));
     }
 
     /// How people know it.
@@ -143,7 +180,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "stop", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "stop",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new StopsComponents(), new StopsApi()));
     }
 
     @Override
@@ -165,16 +207,17 @@ public sealed interface RemovalAction extends Action {
       implements RemovalAction {
     @Override
     public Handling handling() {
-      return new Handling("demote", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "demote",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new StopsComponents(), new Demotes(nodeName), new RestartsKubelet()));
     }
 
     @Override
     public boolean nodeStays() {
-      return true;
-    }
-
-    @Override
-    public boolean restartsKubelet() {
       return true;
     }
 
@@ -202,7 +245,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "mark-worker", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "mark-worker",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of());
     }
 
     @Override
@@ -223,7 +271,14 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-clean", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "etcd-clean",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          nodeStays
+              ? List.of(new StopsComponents())
+              : List.of(new RemovesHost(), new StopsComponents()));
     }
 
     @Override
@@ -244,7 +299,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "etcd-delete", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "etcd-delete",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new StopsComponents()));
     }
 
     @Override
@@ -262,7 +322,15 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "delete", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "delete",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(
+              new RemovesHost(),
+              new StopsComponents(),
+              new DeletesNode(nodeName, controlPlane, false)));
     }
 
     @Override
@@ -281,7 +349,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "forget", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "forget",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new DeletesNode(nodeName, controlPlane, true)));
     }
 
     @Override
@@ -313,7 +386,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "clean", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "clean",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new StopsComponents()));
     }
 
     @Override
@@ -327,7 +405,12 @@ public sealed interface RemovalAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "unstage", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+          "unstage",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost()));
     }
 
     @Override

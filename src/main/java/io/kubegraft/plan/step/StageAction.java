@@ -7,6 +7,7 @@ import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 
 import io.kubegraft.cluster.host.Staged;
 import java.util.List;
+import java.util.Optional;
 
 /// What only `--stage` does, or does otherwise than the real run.
 public sealed interface StageAction extends Action {
@@ -18,7 +19,7 @@ public sealed interface StageAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("stage", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("stage", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -99,7 +100,12 @@ public sealed interface StageAction extends Action {
   record End(String version) implements StageAction {
     @Override
     public Handling handling() {
-      return new Handling("staged", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("staged", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("stage " + extent.changedHosts() + " for " + version);
     }
 
     @Override

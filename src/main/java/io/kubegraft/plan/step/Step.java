@@ -56,15 +56,16 @@ public record Step(
   }
 
   public boolean restartsKubelet() {
-    return restarted().contains(Disruption.Restarts.KUBELET) || action.restartsKubelet();
+    return restarted().contains(Disruption.Restarts.KUBELET)
+        || action.has(Effect.RestartsKubelet.class);
   }
 
   public boolean restartsComponents() {
-    return !restarted().isEmpty() || action.restartsKubelet();
+    return !restarted().isEmpty() || action.has(Effect.RestartsKubelet.class);
   }
 
   public boolean drains() {
-    return action instanceof TurnAction.Drain || action instanceof RemovalAction.Drain;
+    return action.has(Effect.Drains.class);
   }
 
   public boolean disruptsSomething() {

@@ -7,6 +7,10 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.Repairs;
+import io.kubegraft.plan.step.Effect.RevivesApiServer;
+import io.kubegraft.plan.step.Effect.StopsComponents;
+import java.util.List;
 import java.util.Optional;
 
 /// Steps that look after the data of etcd's members.
@@ -17,7 +21,12 @@ public sealed interface StoreAction extends Action {
   record Compact() implements OnHost {
     @Override
     public Handling handling() {
-      return new Handling("compact", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling("compact", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("defragment etcd");
     }
 
     @Override
@@ -31,7 +40,7 @@ public sealed interface StoreAction extends Action {
   record Defrag(String id, String name, boolean stopped) implements StoreAction {
     @Override
     public Handling handling() {
-      return new Handling("defrag", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
+      return new Handling("defrag", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -47,7 +56,8 @@ public sealed interface StoreAction extends Action {
   record DefragFull(String name) implements OnHost {
     @Override
     public Handling handling() {
-      return new Handling("defrag-full", ALONE, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "defrag-full", ALONE, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -60,7 +70,7 @@ public sealed interface StoreAction extends Action {
   record Disarm(long mostBytes) implements OnHost {
     @Override
     public Handling handling() {
-      return new Handling("disarm", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling("disarm", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -73,7 +83,13 @@ public sealed interface StoreAction extends Action {
   record SetAside(String id, String name) implements StoreAction {
     @Override
     public Handling handling() {
-      return new Handling("etcd-aside", ALONE, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-aside",
+          ALONE,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new StopsComponents(), new Repairs()));
     }
 
     @Override
@@ -86,7 +102,8 @@ public sealed interface StoreAction extends Action {
   record PodLearner(String name, String peerUrl) implements StoreAction {
     @Override
     public Handling handling() {
-      return new Handling("pod-learner", ALONE, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "pod-learner", ALONE, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -103,7 +120,18 @@ public sealed interface StoreAction extends Action {
   record Rebuilt(Optional<String> apiServer) implements StoreAction {
     @Override
     public Handling handling() {
-      return new Handling("etcd-rebuilt", OPEN, IF_IT_DISRUPTS, WITH_WATCH, CHANGES_HOST);
+      return new Handling(
+          "etcd-rebuilt",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITH_WATCH,
+          CHANGES_HOST,
+          apiServer.<Effect>map(RevivesApiServer::new).stream().toList());
+    }
+
+    @Override
+    public Optional<String> planSummary(Extent extent) {
+      return Optional.of("rebuild the etcd member on " + extent.host());
     }
 
     @Override

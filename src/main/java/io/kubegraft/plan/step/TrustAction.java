@@ -16,12 +16,28 @@ import io.kubegraft.cluster.certificates.Rotation.Stage;
 import io.kubegraft.plan.step.CertificateAction.Batch;
 import io.kubegraft.plan.step.CertificateAction.Item;
 import io.kubegraft.plan.step.CertificateAction.Longer;
+import io.kubegraft.plan.step.Effect.AffectsAllNodes;
+import io.kubegraft.plan.step.Effect.InvalidatesTokens;
+import io.kubegraft.plan.step.Effect.RestartsKubelet;
+import io.kubegraft.plan.step.Effect.RestartsPods;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a step does to whom a cluster that works trusts: for a rotation, or for a longer CA.
 public sealed interface TrustAction extends Action {
+
+  private static List<Effect> effectsOnHost(CaReaders readers, boolean invalidatesTokens) {
+    List<Effect> effects = new ArrayList<>();
+    if (readers.etcd() || readers.apiServer()) {
+      effects.add(new RestartsKubelet());
+    }
+    if (invalidatesTokens) {
+      effects.add(new InvalidatesTokens());
+    }
+    return effects;
+  }
 
   private static Handling.Lane lane(boolean core) {
     return core ? ALONE : PROXIES;
@@ -48,7 +64,7 @@ public sealed interface TrustAction extends Action {
   record Begin(Rotated what, boolean back) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("rotation", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("rotation", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -64,7 +80,7 @@ public sealed interface TrustAction extends Action {
   record Keys(Rotated what, Pair own, Pair donor) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("new-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("new-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -100,7 +116,7 @@ public sealed interface TrustAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("round", OPEN, ALWAYS, WITH_WATCH, CHANGES_HOST);
+      return new Handling("round", OPEN, ALWAYS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -151,11 +167,6 @@ public sealed interface TrustAction extends Action {
       through = List.copyOf(through);
     }
 
-    @Override
-    public boolean restartsKubelet() {
-      return readers.etcd() || readers.apiServer();
-    }
-
     public Batch batch() {
       return new Batch(items, readers.programs(), worker);
     }
@@ -168,7 +179,8 @@ public sealed interface TrustAction extends Action {
           lane(core),
           guarded(core),
           watched(core),
-          CHANGES_HOST);
+          CHANGES_HOST,
+          effectsOnHost(readers, what == Rotated.SERVICE_ACCOUNT_KEY && stage.round() == 3));
     }
 
     @Override
@@ -206,13 +218,14 @@ public sealed interface TrustAction extends Action {
     }
 
     @Override
-    public boolean restartsKubelet() {
-      return readers.etcd() || readers.apiServer();
-    }
-
-    @Override
     public Handling handling() {
-      return new Handling("longer-ca", lane(core), guarded(core), watched(core), CHANGES_HOST);
+      return new Handling(
+          "longer-ca",
+          lane(core),
+          guarded(core),
+          watched(core),
+          CHANGES_HOST,
+          effectsOnHost(readers, false));
     }
 
     @Override
@@ -246,7 +259,13 @@ public sealed interface TrustAction extends Action {
   record Publish(String path, boolean frontProxy) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("publish-ca", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "publish-ca",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new AffectsAllNodes()));
     }
 
     @Override
@@ -268,7 +287,12 @@ public sealed interface TrustAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "restart-pods", ALONE, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST);
+          "restart-pods",
+          ALONE,
+          IF_IT_DISRUPTS_WITH_PATIENCE,
+          WITH_WATCH,
+          CHANGES_HOST,
+          List.of(new RestartsPods(eviction), new AffectsAllNodes()));
     }
 
     @Override
@@ -281,7 +305,8 @@ public sealed interface TrustAction extends Action {
   record TokenSecrets(Pair source) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("token-secrets", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "token-secrets", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -296,7 +321,7 @@ public sealed interface TrustAction extends Action {
   record Rewrite(Pair source, Stage before) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("rewrite", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST);
+      return new Handling("rewrite", ALONE, ALWAYS, WITH_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -309,7 +334,8 @@ public sealed interface TrustAction extends Action {
   record Forget(Rotated what, Pair own) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("forget-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "forget-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -322,7 +348,8 @@ public sealed interface TrustAction extends Action {
   record RenewalTimer(boolean suspend) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("renewal-timer", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling(
+          "renewal-timer", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override
@@ -334,7 +361,7 @@ public sealed interface TrustAction extends Action {
   record End(Rotated what) implements TrustAction {
     @Override
     public Handling handling() {
-      return new Handling("rotated", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST);
+      return new Handling("rotated", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
     }
 
     @Override

@@ -6,39 +6,27 @@ import static io.kubegraft.plan.step.Handling.Lane.OPEN;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.plan.step.Effect.BeginsTurn;
+import io.kubegraft.plan.step.Effect.ChangesNothing;
+import io.kubegraft.plan.step.Effect.Drains;
+import io.kubegraft.plan.step.Effect.EndsTurn;
+import io.kubegraft.plan.step.Effect.RunsSmokeTest;
+import io.kubegraft.plan.step.Effect.Verifies;
 import io.kubegraft.problem.Code;
-import io.kubegraft.problem.Next;
-import io.kubegraft.problem.Shell;
 import java.util.List;
+import java.util.Optional;
 
 /// The steps around a node's turn in an upgrade or a reboot: it is emptied before, and proven
 /// afterwards.
 public sealed interface TurnAction extends Action {
-  /// Label of a node that a run has cordoned, and will uncordon. Its value is the {@link #version}.
+  /// Label of a node that a run has cordoned, and will uncordon. Its value is the {@link TurnGoal}.
   String LABEL = "kubegraft.io/upgrading";
 
   /// Label of a node whose turn is over, while the workloads that it had are waited for.
   String DRAINED = "kubegraft.io/drained";
 
-  /// The version in the steps of a node that is only rebooted.
-  String REBOOT = "reboot";
-
-  /// The same for a node that is only reconfigured.
-  String RECONFIGURE = "reconfigure";
-
-  /// The command that finishes the turn of a node whose label has this value.
-  static Next finishing(String version) {
-    return Next.kubegraft(
-        version.equals(REBOOT) || version.equals(RECONFIGURE)
-            ? version
-            : "upgrade --to " + Shell.word(version));
-  }
-
-  /// To which the node goes, such as `v1.36.3`.
-  String version();
-
   /// No new pod comes to a node until it is done.
-  record Cordon(String nodeName, String version) implements TurnAction {
+  record Cordon(String nodeName, TurnGoal goal) implements TurnAction {
     @Override
     public boolean takesTurn(boolean ofSameHost) {
       return !ofSameHost;
@@ -51,23 +39,24 @@ public sealed interface TurnAction extends Action {
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              List.of(new BeginsTurn()))
           .usually(1);
     }
 
     @Override
     public String inWords() {
       return "cordon the node until it is "
-          + switch (version) {
-            case REBOOT -> "back";
-            case RECONFIGURE -> "reconfigured";
-            default -> "upgraded";
+          + switch (goal) {
+            case TurnGoal.Reboot _ -> "back";
+            case TurnGoal.Reconfiguration _ -> "reconfigured";
+            case TurnGoal.Upgrade _ -> "upgraded";
           };
     }
   }
 
   /// Its pods are evicted. The plan says which nodes are away together, so its lane is open.
-  record Drain(String nodeName, String version, Eviction eviction) implements TurnAction {
+  record Drain(String nodeName, TurnGoal goal, Eviction eviction) implements TurnAction {
     @Override
     public boolean takesTurn(boolean ofSameHost) {
       return !ofSameHost;
@@ -75,7 +64,13 @@ public sealed interface TurnAction extends Action {
 
     @Override
     public Handling handling() {
-      return new Handling("drain", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "drain",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of(new Drains(nodeName, true)))
           .usually(7);
     }
 
@@ -96,11 +91,16 @@ public sealed interface TurnAction extends Action {
   /// @param broken DaemonSets whose pod is ready on no node
   /// @param accepted those that the operator does not wait for
   record Uncordon(
-      String nodeName, String version, List<String> broken, List<String> accepted, NodeTrial trial)
+      String nodeName, TurnGoal goal, List<String> broken, List<String> accepted, NodeTrial trial)
       implements TurnAction {
     public Uncordon {
       broken = List.copyOf(broken);
       accepted = List.copyOf(accepted);
+    }
+
+    @Override
+    public Optional<String> targetVersion() {
+      return goal.targetVersion();
     }
 
     @Override
@@ -115,7 +115,10 @@ public sealed interface TurnAction extends Action {
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              trial.wanted()
+                  ? List.of(new EndsTurn(accepted), new Verifies(), new RunsSmokeTest(nodeName))
+                  : List.of(new EndsTurn(accepted), new Verifies()))
           .usually(2);
     }
 
@@ -136,6 +139,11 @@ public sealed interface TurnAction extends Action {
       nodes = List.copyOf(nodes);
     }
 
+    @Override
+    public Optional<String> targetVersion() {
+      return Optional.of(version);
+    }
+
     /// One of the nodes may have been set aside.
     @Override
     public boolean takesTurn(boolean ofSameHost) {
@@ -145,7 +153,12 @@ public sealed interface TurnAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-              "check", ALONE_IF_IT_DISRUPTS, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+              "check",
+              ALONE_IF_IT_DISRUPTS,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of(new Verifies(), new ChangesNothing()))
           .usually(0);
     }
 

@@ -8,6 +8,11 @@ import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
+import io.kubegraft.cluster.controlplane.Component;
+import io.kubegraft.plan.step.Effect.AffectsAllNodes;
+import io.kubegraft.plan.step.Effect.ChangesManifests;
+import io.kubegraft.plan.step.Effect.ChangesNothing;
+import io.kubegraft.plan.step.Effect.Pauses;
 import io.kubegraft.release.Minor;
 import io.kubegraft.release.Version;
 import java.util.List;
@@ -30,6 +35,11 @@ public sealed interface UpgradeAction extends Action
 
   /// To which version, such as `v1.36.3`.
   String version();
+
+  @Override
+  default Optional<String> targetVersion() {
+    return Optional.of(version());
+  }
 
   /// Where a release lies on a host until it is in use, and the programs that it replaced.
   static String folder(String version) {
@@ -59,7 +69,13 @@ public sealed interface UpgradeAction extends Action
 
     @Override
     public Handling handling() {
-      return new Handling("pull", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "pull",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of(new ChangesNothing()))
           .usually(10 * images.size());
     }
 
@@ -83,7 +99,12 @@ public sealed interface UpgradeAction extends Action
     @Override
     public Handling handling() {
       return new Handling(
-              "release", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITHOUT_WATCH, CHANGES_HOST)
+              "release",
+              COPIES,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITHOUT_WATCH,
+              CHANGES_HOST,
+              List.of())
           .usually(15);
     }
 
@@ -117,7 +138,12 @@ public sealed interface UpgradeAction extends Action
     @Override
     public Handling handling() {
       return new Handling(
-              "programs", COPIES, IF_IT_DISRUPTS_WITH_PATIENCE, WITHOUT_WATCH, CHANGES_HOST)
+              "programs",
+              COPIES,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITHOUT_WATCH,
+              CHANGES_HOST,
+              List.of())
           .usually(10);
     }
 
@@ -159,7 +185,8 @@ public sealed interface UpgradeAction extends Action
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              List.of())
           .usually(18);
     }
 
@@ -189,7 +216,10 @@ public sealed interface UpgradeAction extends Action
               ALONE_IF_IT_DISRUPTS,
               IF_IT_DISRUPTS_WITH_PATIENCE,
               WITH_WATCH,
-              CHANGES_HOST)
+              CHANGES_HOST,
+              List.of(
+                  new ChangesManifests(
+                      Stream.of(Component.Name.values()).map(Component.Name::program).toList())))
           .usually(50);
     }
 
@@ -214,7 +244,13 @@ public sealed interface UpgradeAction extends Action
   record Rollout(String version, int nodes) implements UpgradeAction {
     @Override
     public Handling handling() {
-      return new Handling("rollout", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "rollout",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of(new AffectsAllNodes()))
           .usually(2 * nodes);
     }
 
@@ -244,7 +280,12 @@ public sealed interface UpgradeAction extends Action
     @Override
     public Handling handling() {
       return new Handling(
-              "new-kubelet", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+              "new-kubelet",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of())
           .usually(15);
     }
 
@@ -267,7 +308,13 @@ public sealed interface UpgradeAction extends Action
   record Pause(String version) implements UpgradeAction {
     @Override
     public Handling handling() {
-      return new Handling("pause", OPEN, IF_IT_DISRUPTS_WITH_PATIENCE, WITH_WATCH, CHANGES_HOST)
+      return new Handling(
+              "pause",
+              OPEN,
+              IF_IT_DISRUPTS_WITH_PATIENCE,
+              WITH_WATCH,
+              CHANGES_HOST,
+              List.of(new Pauses(version)))
           .usually(0);
     }
 

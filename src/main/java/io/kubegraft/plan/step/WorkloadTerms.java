@@ -24,9 +24,9 @@ public record WorkloadTerms(
   public static WorkloadTerms of(WorkloadPolicy policy, List<Impact> impacts, List<Step> steps) {
     Set<String> accepted = new HashSet<>(policy.accepted());
     for (Step step : steps) {
-      if (step.action() instanceof TurnAction.Uncordon uncordon) {
-        accepted.addAll(uncordon.accepted());
-      }
+      step.action()
+          .effect(Effect.EndsTurn.class)
+          .ifPresent(turn -> accepted.addAll(turn.acceptedDaemonSets()));
     }
     return new WorkloadTerms(
         accepted,

@@ -13,6 +13,7 @@ import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.plan.upgrade.UpgradePath.Pass;
 import io.kubegraft.release.ReleaseFile;
@@ -106,7 +107,7 @@ record KubeletSteps(
                     .in(Phase.NODE_UPGRADE, version.toString())
                     .add(
                         host.name(),
-                        new TurnAction.Cordon(node, version.toString()),
+                        new TurnAction.Cordon(node, new TurnGoal.Upgrade(version.toString())),
                         "its pods must not return before it is ready",
                         last));
       }
@@ -117,7 +118,8 @@ record KubeletSteps(
                   .in(Phase.NODE_UPGRADE, version.toString())
                   .add(
                       host.name(),
-                      new TurnAction.Drain(node, version.toString(), wanted.eviction()),
+                      new TurnAction.Drain(
+                          node, new TurnGoal.Upgrade(version.toString()), wanted.eviction()),
                       pods.isEmpty()
                           ? Disruption.none()
                           : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
@@ -173,7 +175,7 @@ record KubeletSteps(
         host.name(),
         new TurnAction.Uncordon(
             host.nodeName(),
-            version.toString(),
+            new TurnGoal.Upgrade(version.toString()),
             BrokenDaemonSets.everywhere(found.state()),
             wanted.daemonSets().stream().sorted().toList(),
             trial),

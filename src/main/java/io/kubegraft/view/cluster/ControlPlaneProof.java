@@ -3,9 +3,7 @@ package io.kubegraft.view.cluster;
 import io.kubegraft.cluster.Availability;
 import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.cluster.etcd.EtcdState;
-import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.EtcdAction;
-import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.view.run.RunLog;
 import java.time.Duration;
@@ -37,11 +35,11 @@ public record ControlPlaneProof(
     Set<String> left =
         proof.steps().stream()
             .map(RunLog.Entry::step)
-            .filter(step -> step.action() instanceof RemovalAction removal && !removal.nodeStays())
+            .filter(step -> step.action().has(Effect.RemovesHost.class))
             .map(Step::host)
             .collect(Collectors.toSet());
     return proof.steps().stream()
-        .filter(entry -> isSnapshot(entry.step().action()))
+        .filter(entry -> entry.step().action().has(Effect.TakesSnapshot.class))
         .filter(entry ->
             switch (entry.ending()) {
               case DONE, UNCHANGED -> true;
@@ -50,9 +48,5 @@ public record ControlPlaneProof(
         .sorted(Comparator.comparing(entry -> left.contains(entry.step().host())))
         .map(RunLog.Entry::text)
         .findFirst();
-  }
-
-  private static boolean isSnapshot(Action action) {
-    return action instanceof EtcdAction.Snapshot;
   }
 }

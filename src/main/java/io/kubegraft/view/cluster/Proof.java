@@ -3,8 +3,7 @@ package io.kubegraft.view.cluster;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.rolling.Downtime;
 import io.kubegraft.plan.step.Disruption;
-import io.kubegraft.plan.step.TurnAction;
-import io.kubegraft.plan.step.UpgradeAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.problem.Next;
 import io.kubegraft.run.Event;
 import io.kubegraft.view.run.RunLog;
@@ -75,8 +74,7 @@ public record Proof(
   /// is the operator's own check, or only pulls an image.
   boolean changedNothing() {
     return steps.stream()
-        .filter(entry -> !(entry.step().action() instanceof TurnAction.Check))
-        .filter(entry -> !(entry.step().action() instanceof UpgradeAction.Pull))
+        .filter(entry -> !entry.step().action().has(Effect.ChangesNothing.class))
         .allMatch(entry ->
             switch (entry.ending()) {
               case UNCHANGED, SKIPPED -> true;

@@ -3,8 +3,7 @@ package io.kubegraft.view.cluster;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kubegraft.plan.host.Mend;
-import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.EtcdShape;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Operator;
@@ -316,7 +315,7 @@ public final class ProofText {
     etcd(proof, disruptions).ifPresent(way -> page.fact("etcd", way));
     ControlPlaneProof.snapshot(proof).ifPresent(snapshot -> page.fact("Snapshot", snapshot));
     proof.steps().stream()
-        .filter(entry -> !details && entry.step().action() instanceof BackupAction.Take)
+        .filter(entry -> !details && entry.step().action().has(Effect.WritesBackup.class))
         .forEach(entry -> page.fact("Backup", entry.text().split(Step.NOTE, 2)[0]));
     if (!proof.next().isNone()) {
       page.gap();
@@ -348,9 +347,7 @@ public final class ProofText {
     Map<String, List<String>> hosts = new TreeMap<>();
     for (RunLog.Entry entry : proof.steps()) {
       String[] parts = entry.text().split(Mend.TryPackages.IN_VAIN, 2);
-      if (parts.length == 2
-          && (entry.step().action() instanceof Action.Prepare
-              || entry.step().action() instanceof Action.OptionalPackages)) {
+      if (parts.length == 2) {
         hosts.computeIfAbsent(parts[1], _ -> new ArrayList<>()).add(entry.step().host());
       }
     }

@@ -2,9 +2,9 @@ package io.kubegraft.view.plan;
 
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Part;
 import io.kubegraft.plan.step.Phase;
-import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.view.text.Names;
 import java.util.ArrayList;
@@ -118,7 +118,10 @@ record PlanParts(Part part, List<Block> blocks, boolean inWaves, boolean rolls) 
   private static boolean rolls(List<Step> steps) {
     List<Step> rolled =
         steps.stream()
-            .filter(it -> it.drains() || it.restartsKubelet() || it.action() instanceof Reconfigure)
+            .filter(it ->
+                it.drains()
+                    || it.restartsKubelet()
+                    || it.action().has(Effect.ChangesSettings.class))
             .toList();
     Set<String> ids = rolled.stream().map(Step::id).collect(Collectors.toSet());
     return rolled.stream().flatMap(it -> it.after().stream()).anyMatch(ids::contains);

@@ -2,26 +2,16 @@ package io.kubegraft.view.plan;
 
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
-import io.kubegraft.plan.step.BackupAction;
-import io.kubegraft.plan.step.ControlPlaneAction;
-import io.kubegraft.plan.step.CreateAction;
-import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Phase;
-import io.kubegraft.plan.step.RebootAction;
-import io.kubegraft.plan.step.Reconfigure;
-import io.kubegraft.plan.step.RemovalAction;
-import io.kubegraft.plan.step.StageAction;
 import io.kubegraft.plan.step.Step;
-import io.kubegraft.plan.step.StoreAction;
-import io.kubegraft.plan.step.TurnAction;
-import io.kubegraft.plan.step.UpgradeAction;
 import io.kubegraft.view.text.Names;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A plan in one line of numbers.
 ///
@@ -42,26 +32,19 @@ public record PlanSummary(
     return new PlanSummary(
         plan.newcomers().size(),
         new Roles(
-            hosts(plan, Action.Join.class::isInstance),
-            hosts(plan, action -> action.controlPlaneJoin().isPresent()),
+            hosts(plan, action -> action.has(Effect.JoinsWorker.class)),
+            hosts(plan, action -> action.has(Effect.JoinsControlPlane.class)),
             hosts(plan, PlanSummary::addsMember)),
         plan.changed().size(),
         plan.leavers().size(),
         new Roles(
             hosts(plan, action -> leaves(action, false)),
             hosts(plan, action -> leaves(action, true)),
-            hosts(plan, RemovalAction.RemoveMember.class::isInstance)),
+            hosts(plan, action -> action.has(Effect.RemovesMember.class))),
         plan.steps().stream()
-            .flatMap(step ->
-                switch (step.action()) {
-                  case UpgradeAction upgrade when step.part().phase() != Phase.PREPARE ->
-                      Stream.of(upgrade.version());
-                  case TurnAction turn
-                      when step.part().phase() != Phase.REBOOT
-                          && step.part().phase() != Phase.DRAINED_SETTINGS ->
-                      Stream.of(turn.version());
-                  default -> Stream.<String>empty();
-                })
+            .filter(
+                step -> step.part().phase() != Phase.PREPARE && step.part().phase() != Phase.REBOOT)
+            .flatMap(step -> step.action().targetVersion().stream())
             .reduce((_, last) -> last),
         deed(plan));
   }
@@ -70,51 +53,39 @@ public record PlanSummary(
     if (plan.steps().stream().anyMatch(step -> step.part().phase().resets())) {
       return Optional.of("destroy the cluster on " + Names.count(plan.leavers().size(), "host"));
     }
-    return plan.steps().reversed().stream()
-        .flatMap(step ->
-            switch (step.action()) {
-              case StageAction.End end ->
-                  Stream.of(
-                      "stage "
-                          + Names.count(plan.changed().size(), "host")
-                          + " for "
-                          + end.version());
-              case CreateAction.HandOver last -> Stream.of(last.summary());
-              case Reconfigure change when change.mode() != Reconfigure.Mode.NEW_NODE ->
-                  Stream.of(
-                      (change.change().isEmpty() ? "roll back" : "change")
-                          + " settings on "
-                          + Names.count(plan.changed().size(), "host"));
-              case BackupAction.Take _ -> Stream.of("back up the cluster");
-              case BackupAction.End _ -> Stream.of("restore the whole cluster from a backup");
-              case StoreAction.Compact _ -> Stream.of("defragment etcd");
-              case StoreAction.Rebuilt _ ->
-                  Stream.of("rebuild the etcd member on " + step.host() + "");
-              case RebootAction.Reboot _ ->
-                  Stream.of(
-                      "reboot "
-                          + Names.count(
-                              hosts(plan, RebootAction.Reboot.class::isInstance).size(), "host"));
-              default -> Stream.<String>empty();
-            })
-        .findFirst();
+    String changed = Names.count(plan.changed().size(), "host");
+    Map<String, Set<String>> hostsByKind =
+        plan.steps().stream()
+            .collect(
+                Collectors.groupingBy(
+                    step -> step.action().kind(),
+                    Collectors.mapping(Step::host, Collectors.toSet())));
+    for (Step step : plan.steps().reversed()) {
+      int ofKind = hostsByKind.getOrDefault(step.action().kind(), Set.of()).size();
+      Optional<String> summary =
+          step.action()
+              .planSummary(new Action.Extent(step.host(), changed, Names.count(ofKind, "host")));
+      if (summary.isPresent()) {
+        return summary;
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean addsMember(Action action) {
-    return action instanceof EtcdAction.AddLearner
+    return action.has(Effect.AddsLearner.class)
         || action
-            .controlPlaneJoin()
-            .filter(ControlPlaneAction.JoinControlPlane::stacked)
+            .effect(Effect.JoinsControlPlane.class)
+            .filter(Effect.JoinsControlPlane::addsMember)
             .isPresent();
   }
 
   private static boolean leaves(Action action, boolean asControlPlane) {
-    return switch (action) {
-      case RemovalAction.Demote _ -> asControlPlane;
-      case RemovalAction.DeleteNode node -> node.controlPlane() == asControlPlane;
-      case RemovalAction.ForgetNode node -> node.controlPlane() == asControlPlane;
-      default -> false;
-    };
+    return (asControlPlane && action.has(Effect.Demotes.class))
+        || action
+            .effect(Effect.DeletesNode.class)
+            .filter(node -> node.controlPlane() == asControlPlane)
+            .isPresent();
   }
 
   private static Set<String> hosts(Plan plan, Predicate<Action> kind) {

@@ -3,10 +3,10 @@ package io.kubegraft.view.plan;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.UpgradeWay;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.plan.step.RecoveryAction;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Problem;
 import io.kubegraft.view.text.Columns;
@@ -105,7 +105,7 @@ public final class PlanText {
               + (plan.notes().isEmpty()
                   ? " The cluster matches the inventory."
                   : " There is nothing to do; see the notes below."));
-    } else if (plan.steps().stream().anyMatch(step -> step.action() instanceof RecoveryAction)) {
+    } else if (plan.effects(Effect.RecoversQuorum.class).findAny().isPresent()) {
       page.paragraph(
           "Plan: ",
           look.bold("Plan: "),

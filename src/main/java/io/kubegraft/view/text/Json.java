@@ -42,7 +42,7 @@ public final class Json {
   public static ObjectNode health(Health health) {
     return switch (health) {
       case Health.Healthy() -> object().put("state", "healthy");
-      case Health.Unhealthy(String why) -> object().put("state", "unhealthy").put("why", why);
+      case Health.Unhealthy(String why, _) -> object().put("state", "unhealthy").put("why", why);
       case Health.Unknown(String why) -> object().put("state", "unknown").put("why", why);
     };
   }

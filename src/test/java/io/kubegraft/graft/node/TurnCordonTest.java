@@ -14,6 +14,7 @@ import io.kubegraft.observe.api.FakeApi;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.NodeTrial;
 import io.kubegraft.plan.step.TurnAction;
+import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.problem.Operator;
@@ -53,12 +54,18 @@ class TurnCordonTest extends AgainstFakeApi {
   }
 
   private static TurnCordon cordon() {
-    return new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node4", "v1.36.3"));
+    return new TurnCordon(
+        api,
+        FakeWorkloads.gate(api),
+        new TurnAction.Cordon("node4", new TurnGoal.Upgrade("v1.36.3")));
   }
 
   @Test
   void aNodeThatFailsItsTrialStaysCordoned() {
-    new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node4", "v1.36.3"))
+    new TurnCordon(
+            api,
+            FakeWorkloads.gate(api),
+            new TurnAction.Cordon("node4", new TurnGoal.Upgrade("v1.36.3")))
         .act((_, _, _) -> {});
     TurnUncordon step =
         uncordon((stays, _) -> {
@@ -78,7 +85,8 @@ class TurnCordonTest extends AgainstFakeApi {
         api,
         FakeWorkloads.gate(api),
         new RootedHost("k8s-node4", folder),
-        new TurnAction.Uncordon("node4", "v1.36.3", List.of(), List.of(), NodeTrial.SKIPPED),
+        new TurnAction.Uncordon(
+            "node4", new TurnGoal.Upgrade("v1.36.3"), List.of(), List.of(), NodeTrial.SKIPPED),
         trial);
   }
 
@@ -132,7 +140,8 @@ class TurnCordonTest extends AgainstFakeApi {
     new TurnDrain(
             api,
             FakeWorkloads.gate(api),
-            new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1)))
+            new TurnAction.Drain(
+                "node4", new TurnGoal.Upgrade("v1.36.3"), new Eviction(false, false, 1)))
         .act((_, _, _) -> {});
   }
 
@@ -204,7 +213,10 @@ class TurnCordonTest extends AgainstFakeApi {
     fake.put(
         "/api/v1/nodes/node5",
         fake.get("/api/v1/nodes/node4").toString().replace("node4", "node5"));
-    new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node5", "v1.36.3"))
+    new TurnCordon(
+            api,
+            FakeWorkloads.gate(api),
+            new TurnAction.Cordon("node5", new TurnGoal.Upgrade("v1.36.3")))
         .act((_, _, _) -> {});
     web(2, 2);
     cordon().act((_, _, _) -> {});
@@ -214,7 +226,10 @@ class TurnCordonTest extends AgainstFakeApi {
     giveBack();
 
     assertThatThrownBy(() ->
-            new TurnCordon(api, FakeWorkloads.gate(api), new TurnAction.Cordon("node6", "v1.36.3"))
+            new TurnCordon(
+                    api,
+                    FakeWorkloads.gate(api),
+                    new TurnAction.Cordon("node6", new TurnGoal.Upgrade("v1.36.3")))
                 .act((waiting, _, _) -> {
                   throw new IllegalStateException(waiting);
                 }))
@@ -243,7 +258,8 @@ class TurnCordonTest extends AgainstFakeApi {
     shop.pod("shop", "a", "node4", true).pod("shop", "b", "node4", true);
     cordon().act((_, _, _) -> {});
     TurnAction.Drain drain =
-        new TurnAction.Drain("node4", "v1.36.3", new Eviction(false, false, 1));
+        new TurnAction.Drain(
+            "node4", new TurnGoal.Upgrade("v1.36.3"), new Eviction(false, false, 1));
 
     StepException failure =
         catchThrowableOfType(

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StatusNextTest {
@@ -48,7 +49,11 @@ class StatusNextTest {
   @Test
   void anAlarmIsDisarmedOnceHoweverManyMembersTellOfIt() {
     String next =
-        next(new Health.Unhealthy("its " + EtcdAlarm.NOSPACE.inWords()), Map.of(), List.of());
+        next(
+            new Health.Unhealthy(
+                "its " + EtcdAlarm.NOSPACE.inWords(), Set.of(Health.Condition.NOSPACE_ALARM)),
+            Map.of(),
+            List.of());
 
     assertThat(next).containsOnlyOnce("kubegraft defrag").doesNotContain("systemctl status etcd");
   }
