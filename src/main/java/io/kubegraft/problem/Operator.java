@@ -33,6 +33,13 @@ public record Operator(
   /// What in a line means that a shell must read it.
   private static final String SHELL = "(?s).*[;&|<>(){}$`\\n].*";
 
+  /// A call of a binary in /usr/local/bin, which sudo's `secure_path` lacks on the Red Hat family.
+  /// A daemon's name counts only where a command begins, since it is also the name of its unit.
+  private static final Pattern LOCAL_BINARY =
+      Pattern.compile(
+          "(?<![\\w./-])(kubectl|kubeadm|crictl|ctr|etcdctl|etcdutl|helm) "
+              + "|(^|[;&|(] *)(kubelet|containerd|runc|etcd) ");
+
   /// @param address to connect to, where it is not the host's name, which may be known nowhere
   /// @param key file of the private key, where the inventory or a flag names one
   /// @param user to log in as, where the inventory says
@@ -209,8 +216,12 @@ public record Operator(
         + (options.isEmpty() ? "" : " " + options);
   }
 
-  private String ssh(String host, String command) {
+  private String ssh(String host, String advised) {
     Login login = hosts.getOrDefault(host, Login.PLAIN);
+    String command =
+        login.sudo() && LOCAL_BINARY.matcher(advised).find()
+            ? "PATH=$PATH:/usr/local/bin; " + advised
+            : advised;
     if (login.local()) {
       // A command may export variables, which must not stay in the operator's shell.
       String plain = command.matches(SHELL) ? "sh -c " + Shell.quote(command) : command;

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is told to be done next runs as it is shown, on the host that it is meant for.
@@ -97,8 +98,8 @@ class NextTest {
   void etcdctlBringsItsCertificatesAndItsApi() {
     assertThat(Next.etcdctl("k8s-node6", "member list").inWords(OPERATOR))
         .isEqualTo(
-            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"set -a; . /etc/etcd.env; no_proxy=*"
-                + " NO_PROXY=* ETCDCTL_API=3 etcdctl member list\"'");
+            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"PATH=\\$PATH:/usr/local/bin; set -a;"
+                + " . /etc/etcd.env; no_proxy=* NO_PROXY=* ETCDCTL_API=3 etcdctl member list\"'");
   }
 
   @Test
@@ -188,6 +189,39 @@ class NextTest {
     assertThat(plain).isNotEmpty();
     assertThat(direct).isEqualTo(plain);
     assertThat(bySudo).isEqualTo(plain);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crictl ps -a, true",
+    "cd /; ctr -n k8s.io images ls, true",
+    "kubelet --version, true",
+    "df -h && containerd config dump, true",
+    "journalctl -u kubelet -n 30, false",
+    "ls -l /usr/local/bin/etcdctl /etc, false"
+  })
+  void sudoSearchesUsrLocalBinOnlyForBinariesThatAreThere(String command, boolean searched) {
+    assertThat(Next.on("k8s-node6", command).inWords(OPERATOR).contains("PATH="))
+        .isEqualTo(searched);
+    assertThat(Next.on("k8s-node1", command).inWords(OPERATOR)).doesNotContain("PATH=");
+  }
+
+  @Test
+  void kubectlIsFoundAlthoughSecurePathLacksItsDirectory() throws Exception {
+    program("ssh", "#!/bin/sh\nfor line; do :; done\nexec sh -c \"$line\"\n");
+    program("sudo", "#!/bin/sh\nPATH=" + folder + ":/usr/bin:/bin exec \"$@\"\n");
+    program("kubectl", "#!/bin/sh\necho \"$PATH $*\"\n");
+    Operator local =
+        new Operator(
+            Map.of("k8s-node6", Operator.Login.local(true)),
+            Optional.empty(),
+            "",
+            Optional.empty());
+
+    for (Operator operator : List.of(OPERATOR, local)) {
+      assertThat(run(Next.on("k8s-node6", "kubectl get 'a b'").inWords(operator)))
+          .isEqualTo(folder + ":/usr/bin:/bin:/usr/local/bin get a b\n");
+    }
   }
 
   private void program(String name, String text) throws IOException {
