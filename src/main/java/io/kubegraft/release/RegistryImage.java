@@ -15,6 +15,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,10 +73,10 @@ record RegistryImage(
       Path blob = file.resolveSibling("." + file.getFileName() + "." + sum);
       long before = done;
       if (!Files.isRegularFile(blob) || !Sha256.of(blob).equals(sum)) {
-        new Download(site, address("blobs/" + DIGEST + sum), sum, blob)
-            .run(
-                here -> watcher.arrived(name, before + here, total),
-                why -> watcher.brokeOff(name, why));
+        download(
+            new Download(site, address("blobs/" + DIGEST + sum), sum, blob),
+            here -> watcher.arrived(name, before + here, total),
+            why -> watcher.brokeOff(name, why));
       }
       blobs.put(sum, blob);
       done += part.getValue();
@@ -82,6 +84,19 @@ record RegistryImage(
     pack(file, manifest, parts.path("mediaType").asText(OCI_MANIFEST), blobs);
     for (Path blob : blobs.values()) {
       Files.delete(blob);
+    }
+  }
+
+  /// A registry's token lasts a few minutes, so it can expire while earlier layers are downloaded.
+  private void download(Download blob, LongConsumer arrived, Consumer<Trouble> again) {
+    try {
+      blob.run(arrived, again);
+    } catch (TroubleException e) {
+      if (!(e.trouble() instanceof Trouble.Status(URI _, int status) && status == LOGIN)) {
+        throw e;
+      }
+      logIn();
+      blob.run(arrived, again);
     }
   }
 

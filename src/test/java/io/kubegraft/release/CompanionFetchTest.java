@@ -172,6 +172,24 @@ class CompanionFetchTest {
   }
 
   @Test
+  void aTokenThatExpiresDuringAnImageIsRenewed() throws IOException {
+    server.publishImage("k8s/etcd", "3.6.16-0");
+    server.wantsToken("/v2/", "first");
+    server.once(
+        "/v2/k8s/etcd/blobs/sha256:" + sum("layer of arm64"),
+        exchange -> {
+          try (exchange) {
+            server.wantsToken("/v2/", "second");
+            exchange.sendResponseHeaders(401, -1);
+          }
+        });
+
+    fetch(IMAGE);
+
+    assertThat(archive()).containsValue("layer of arm64");
+  }
+
+  @Test
   void aRegistrysTokenGoesToTheRegistryAndNotToWhereItLeads() throws IOException {
     server.publishImage("k8s/etcd", "3.6.16-0");
     server.wantsToken("/v2/", "secret");
