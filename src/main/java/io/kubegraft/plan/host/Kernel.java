@@ -73,10 +73,9 @@ public final class Kernel {
     return ofKubespray().keySet();
   }
 
-  /// Limits, of which more is as good.
-  private static final Set<String> AT_LEAST =
-      Set.of(
-          "kernel.keys.root_maxkeys", "kernel.keys.root_maxbytes", "fs.inotify.max_user_instances");
+  /// A limit that may be higher. The key limits may not: with `protectKernelDefaults`, the kubelet
+  /// exits unless they have exactly its values.
+  private static final String AT_LEAST = "fs.inotify.max_user_instances";
 
   /// Newer than 4.20, or what a Ready node runs, whatever its patches: distributions mend old
   /// kernels (RHEL 8 has 4.18), and a Ready node proves more than a number.
@@ -289,7 +288,7 @@ public final class Kernel {
 
   /// Whether the value that the kernel shows is what was wanted of it.
   public static boolean same(String key, String found, String wanted) {
-    if (AT_LEAST.contains(key) && found.matches("\\d{1,18}") && wanted.matches("\\d{1,18}")) {
+    if (key.equals(AT_LEAST) && found.matches("\\d{1,18}") && wanted.matches("\\d{1,18}")) {
       return Long.parseLong(found) >= Long.parseLong(wanted);
     }
     return found.equals(wanted)

@@ -291,6 +291,8 @@ class FitnessTest {
       "net.bridge.bridge-nf-call-arptables,1,0",
       "net.ipv4.ip_local_reserved_ports,30000-32767,''",
       "kernel.keys.root_maxkeys,1000000,200",
+      "kernel.keys.root_maxkeys,1000000,2000000",
+      "kernel.keys.root_maxbytes,25000000,50000000",
     })
     void isSetAsKubesprayDidOnTheDonor(String key, String value, String found) {
       Consumer<Sample> spoiled = it -> it.sysctls.put(key, found);
@@ -303,10 +305,11 @@ class FitnessTest {
 
     @Test
     void mayAllowMoreThanTheDonorsWhereMoreIsAsGood() {
-      String keys = "kernel.keys.root_maxkeys";
+      String limit = "fs.inotify.max_user_instances";
+      Expectations donor = worker(it -> it.sysctls.put(limit, "8192"));
 
-      assertThat(row(keys, it -> it.sysctls.put(keys, "1000001")).verdict().fit()).isTrue();
-      assertThat(row(keys, it -> it.sysctls.put(keys, "999999")).verdict().fit()).isFalse();
+      assertThat(row(limit, donor, it -> it.sysctls.put(limit, "8193")).verdict().fit()).isTrue();
+      assertThat(row(limit, donor, it -> it.sysctls.put(limit, "8191")).verdict().fit()).isFalse();
     }
 
     @Test
