@@ -79,6 +79,8 @@ public record NodeTemplates(Blueprint blueprint, String resolvConf) {
     return config.put("resolvConf", resolvConf);
   }
 
+  /// Ubuntu's unattended-upgrades limits logind's shutdown delay to 30 s. A kubelet that asks for
+  /// more gets no graceful shutdown at all.
   private ObjectNode kubelet() {
     Settings settings = blueprint.settings();
     ObjectNode config =
@@ -97,8 +99,8 @@ public record NodeTemplates(Blueprint blueprint, String resolvConf) {
             protectKernelDefaults: true
             rotateCertificates: true
             readOnlyPort: 0
-            shutdownGracePeriod: 60s
-            shutdownGracePeriodCriticalPods: 20s
+            shutdownGracePeriod: 30s
+            shutdownGracePeriodCriticalPods: 10s
             kubeReserved: {ephemeral-storage: 500Mi, pid: "1000"}
             systemReserved: {ephemeral-storage: 500Mi, pid: "1000"}
             """);

@@ -72,6 +72,16 @@ class TemplatesTest {
   }
 
   @Test
+  void gracefulShutdownFitsTheDelayThatUbuntuAllows() {
+    assertThat(new NodeTemplates(Blueprints.of(""), "/etc/resolv.conf").files())
+        .filteredOn(file -> file.path().equals(LayoutFile.KUBELET_CONFIG))
+        .extracting(LayoutFile::text)
+        .singleElement()
+        .asString()
+        .contains("shutdownGracePeriod: 30s", "shutdownGracePeriodCriticalPods: 10s");
+  }
+
+  @Test
   void theFirstApiServerKnowsAllMembersAndControlPlanes() {
     Blueprint blueprint =
         Blueprint.of(
