@@ -245,7 +245,7 @@ final class PlannerTest {
         .extracting(Note::text)
         .anyMatch(text ->
             text.contains("firewalld is enabled, as on k8s-node4. kubegraft leaves it enabled"))
-        .anyMatch(text -> text.contains("10250 (kubelet)"));
+        .anyMatch(text -> text.contains("10250 (kubelet)") && text.contains("zone trusted"));
   }
 
   @Test

@@ -377,7 +377,10 @@ public final class NodeSteps {
                         + ". kubegraft leaves it enabled and does not copy its rules. These ports must be open:"
                         + " 10250 (kubelet)"
                         + (node.controlPlane() ? ", 6443 (API server)" : "")
-                        + ", node ports (30000-32767), and the ports of the pod network")));
+                        + ", node ports (30000-32767), and the ports of the pod network"
+                        + (unit.equals("firewalld")
+                            ? ". Pods are reachable only if the zone trusted also has the pod subnet as a source"
+                            : ""))));
     Map<String, String> stays = new TreeMap<>(model.settings().stays());
     stays.keySet().removeAll(model.site().paths());
     if (!stays.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,10 @@ import java.util.stream.Stream;
 /// @param faults of the nodes on trial, by node and kind
 /// @param notes failures that are the fault of none of them, by kind
 public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding> notes) {
+  private static final String POD_NETWORK_ADVICE =
+      "allow the pod network on every node: open its overlay's UDP port, and let the firewall"
+          + " forward the pod subnet (with firewalld, add it to the zone trusted)";
+
   public Verdict {
     attempts = List.copyOf(attempts);
     faults = List.copyOf(faults);
@@ -33,7 +38,8 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
   ///
   /// @param node whose fault they are; empty for a note
   /// @param why what happened to the first of them
-  public record Finding(String node, List<Attempt> failures, String why) {
+  /// @param cause a failure between pods that explains them
+  public record Finding(String node, List<Attempt> failures, String why, Optional<Attempt> cause) {
     public Finding {
       failures = List.copyOf(failures);
     }
@@ -43,7 +49,7 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
     }
 
     public Finding because(String more) {
-      return new Finding(node, failures, more);
+      return new Finding(node, failures, more, cause);
     }
 
     public String inWords() {
@@ -53,7 +59,10 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
               .distinct()
               .skip(1)
               .toList();
-      return first().kind().failed()
+      return cause
+              .map(it -> "no pod reaches another (" + it.failure().orElseThrow() + "), so ")
+              .orElse("")
+          + first().kind().failed()
           + ": "
           + why
           + (more.isEmpty()
@@ -77,10 +86,29 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
             notes.add(failure);
           }
         });
-    return new Verdict(
-        attempts,
-        faults.entrySet().stream().flatMap(of -> byKind(of.getKey(), of.getValue())).toList(),
-        byKind("", notes).toList());
+    List<Finding> findings =
+        faults.entrySet().stream().flatMap(of -> byKind(of.getKey(), of.getValue())).toList();
+    Optional<Attempt> cause = noPodReachesAnother(attempts, notes);
+    if (cause.isPresent() && findings.stream().anyMatch(it -> it.first().kind() == Kind.DNS)) {
+      // DNS then works only on the nodes that run CoreDNS. The node still fails, since its
+      // workloads would too, but the fix is the pod network's and not port 53.
+      findings =
+          findings.stream()
+              .map(it ->
+                  it.first().kind() == Kind.DNS
+                      ? new Finding(it.node(), it.failures(), it.why(), cause)
+                      : it)
+              .toList();
+      notes.removeIf(it -> it.kind() == Kind.POD);
+    }
+    return new Verdict(attempts, findings, byKind("", notes).toList());
+  }
+
+  /// The first failure between pods that is no single node's fault, if no such attempt worked.
+  private static Optional<Attempt> noPodReachesAnother(List<Attempt> all, List<Attempt> notes) {
+    return all.stream().anyMatch(it -> it.kind() == Kind.POD && it.works())
+        ? Optional.empty()
+        : notes.stream().filter(it -> it.kind() == Kind.POD).findFirst();
   }
 
   private static Stream<Finding> byKind(String node, Collection<Attempt> failures) {
@@ -88,7 +116,8 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
         .collect(Collectors.groupingBy(Attempt::kind, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(same -> new Finding(node, same, same.getFirst().failure().orElseThrow()));
+        .map(same ->
+            new Finding(node, same, same.getFirst().failure().orElseThrow(), Optional.empty()));
   }
 
   private static List<String> atFault(
@@ -167,7 +196,13 @@ public record Verdict(List<Attempt> attempts, List<Finding> faults, List<Finding
 
   /// What to do about faults.
   public static Next next(List<Finding> faults) {
-    return Next.all(faults.stream().map(fault -> Next.words(fault.first().kind().advice())));
+    return Next.all(
+        faults.stream()
+            .map(fault ->
+                Next.words(
+                    fault.cause().isPresent()
+                        ? POD_NETWORK_ADVICE
+                        : fault.first().kind().advice())));
   }
 
   public Verdict with(List<Finding> otherFaults) {
