@@ -11,6 +11,7 @@ import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.create.AddonWork;
 import io.kubegraft.graft.create.ControlPlaneWork;
 import io.kubegraft.graft.create.HostSetupWork;
+import io.kubegraft.graft.create.WebhookSwitch;
 import io.kubegraft.graft.etcd.BackupTaking;
 import io.kubegraft.graft.etcd.DataCopy;
 import io.kubegraft.graft.etcd.EtcdCertificates;
@@ -222,6 +223,7 @@ public final class OfflineWorkFactory {
       case CreateAction.RestoreMember member -> Work.of(_ -> setup.restoreMember(member));
       case CreateAction.StartMember _ -> Work.of(_ -> setup.startMember());
       case CreateAction.Init init -> Work.waiting(progress -> plane.init(init, progress));
+      case CreateAction.EnableWebhooks _ -> Work.waiting(WebhookSwitch.on(host)::enable);
       case CreateAction.AwaitEndpoint endpoint ->
           Work.waiting(progress -> plane.awaitEndpoint(endpoint, progress));
       case CreateAction.KubeProxy proxy -> Work.of(_ -> addons.kubeProxy(proxy));

@@ -89,7 +89,7 @@ public final class Blueprints {
   }
 
   /// A certificate's text is its fingerprint.
-  public static BackedUpCluster backup(Map<String, String> files) {
+  public static BackedUpCluster backup(Map<String, String> files, String... moreKeys) {
     SortedMap<String, StoredKeys.Revisions> keys = new TreeMap<>();
     for (String key :
         List.of(
@@ -98,6 +98,9 @@ public final class Blueprints {
             "minions/h5",
             "pods/default/old",
             "leases/kube-system/kubegraft")) {
+      keys.put("/registry/" + key, new StoredKeys.Revisions(1, 1));
+    }
+    for (String key : moreKeys) {
       keys.put("/registry/" + key, new StoredKeys.Revisions(1, 1));
     }
     BackupManifest manifest =

@@ -47,11 +47,15 @@ public record ControlPlaneWork(Host host) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   public String init(CreateAction.Init action, Progress progress) {
+    if (action.disablesWebhooks()) {
+      WebhookSwitch.on(host).disable(progress);
+    }
     progress.at("running kubeadm init");
     Output output =
         host.run(
             Script.of("kubeadm init", "graft/create/init.sh")
                 .with("config", LayoutFile.KUBEADM_CONFIG)
+                .with("skip", action.disablesWebhooks() ? ",control-plane/apiserver" : "")
                 .with("heading", KubeadmOutput.LOGS),
             INIT_LIMIT);
     if (!output.ok()) {

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.value.Reported;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +40,12 @@ public final class CreationProbe {
         facts.getOrDefault("etcd-ca", ""),
         facts.getOrDefault("apiserver", ""),
         facts.containsKey("container"),
-        facts.containsKey("oom-score"));
+        facts.containsKey("oom-score"),
+        words(facts.getOrDefault("cpu-flags", "")),
+        words(facts.getOrDefault("firewalld-trusts", "")));
+  }
+
+  private static List<String> words(String line) {
+    return Stream.of(line.split(" ")).filter(word -> !word.isEmpty()).toList();
   }
 }

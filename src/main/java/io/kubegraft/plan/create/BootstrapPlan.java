@@ -103,13 +103,15 @@ public final class BootstrapPlan {
     List<Step> ready =
         new ArrayList<>(List.of(etcd(keys()), StepList.of(images, blueprint.first())));
     rebuild.ifPresent(it -> ready.addAll(it.stopNewerPods(ready.getFirst())));
+    boolean hasWebhooks = rebuild.filter(RebuildSteps::hasWebhooks).isPresent();
     Step init =
         onFirst(
             Phase.CONTROL_PLANES,
             new CreateAction.Init(
                 blueprint.firstHost().nodeName(),
                 blueprint.firstHost().labels(),
-                blueprint.endpoint()),
+                blueprint.endpoint(),
+                hasWebhooks),
             "it is the first host of kube_control_plane",
             ready);
     Step api = endpoint(init);
@@ -122,6 +124,9 @@ public final class BootstrapPlan {
               new CreateAction.AwaitNode(blueprint.firstHost().nodeName()),
               "the other nodes copy its configuration",
               last));
+    }
+    if (hasWebhooks) {
+      last.add(awaitEndpoint(Phase.FINISH, rebuild.orElseThrow().enableWebhooks(last)));
     }
     onFirst(
         Phase.FINISH,
@@ -287,15 +292,19 @@ public final class BootstrapPlan {
                     "it needs the permissions that kubeadm init grants",
                     List.of(init)))
             .orElse(init);
+    return awaitEndpoint(Phase.CONTROL_PLANES, virtualIp);
+  }
+
+  private Step awaitEndpoint(Phase phase, Step after) {
     return blueprint
         .balancer()
         .map(endpoint ->
             onFirst(
-                Phase.CONTROL_PLANES,
+                phase,
                 new CreateAction.AwaitEndpoint(endpoint, blueprint.balancerAddress()),
                 "the other nodes join through it",
-                List.of(virtualIp)))
-        .orElse(virtualIp);
+                List.of(after)))
+        .orElse(after);
   }
 
   private List<Step> addons(Step api) {

@@ -148,6 +148,7 @@ public final class CreateAdmission {
         checks.refusal(host).ifPresent(refusals::add);
       }
     }
+    new FirewalldRule(found).refusal().ifPresent(refusals::add);
     for (Setting setting : List.of(Setting.KUBE_PODS_SUBNET, Setting.KUBE_SERVICE_ADDRESSES)) {
       Cidr subnet = blueprint.subnet(setting);
       found.newHosts().stream()

@@ -17,6 +17,7 @@ import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.problem.Hint;
 import io.kubegraft.problem.Next;
+import io.kubegraft.release.Architecture;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +66,13 @@ final class HostChecks {
     }
     if (host.isNode() && proxyMode.equals("ipvs") && found.on(host).state().container()) {
       rows.add(NodeBaseline.ipvsInContainer(facts));
+    }
+    // A backup's pod network may be another one, or older.
+    if (host.isNode()
+        && settings.network().equals("calico")
+        && found.blueprint().backup().isEmpty()
+        && Architecture.parse(facts.architecture()).equals(Optional.of(Architecture.AMD64))) {
+      rows.add(NodeBaseline.calicoCpu(found.on(host).state().cpuFlags(), host.name()));
     }
     List<FitnessRow> unfit = Fitness.unfit(rows);
     boolean lacksMode =

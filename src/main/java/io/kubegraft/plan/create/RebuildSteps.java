@@ -167,6 +167,26 @@ record RebuildSteps(CreateFindings found, BackedUpCluster backup, StepList steps
             List.of(last));
   }
 
+  /// The new API server can't reach a webhook's pods until the workers are reconnected, so one that
+  /// fails closed would reject the writes of `kubeadm init` and of the reconnection itself.
+  boolean hasWebhooks() {
+    StoredKeys stored = backup.contents().stored();
+    return !stored.of("mutatingwebhookconfigurations").isEmpty()
+        || !stored.of("validatingwebhookconfigurations").isEmpty();
+  }
+
+  Step enableWebhooks(List<Step> after) {
+    String first = found.blueprint().first();
+    return steps
+        .in(Phase.FINISH)
+        .add(
+            first,
+            new CreateAction.EnableWebhooks(),
+            new Disruption.Restarts(Disruption.Restarts.API_SERVER, first),
+            "it can now reach their pods",
+            after);
+  }
+
   /// Before the API is back, because a worker reconnects by itself if its address is the same. An
   /// interrupted run's API may have started new pods, which must stay.
   List<Step> stopNewerPods(Step after) {
@@ -206,6 +226,14 @@ record RebuildSteps(CreateFindings found, BackedUpCluster backup, StepList steps
         new Note(
             "every change since %s is lost. The old control planes and etcd hosts must never be started again: they have the same keys"
                 .formatted(backup.manifest().taken())));
+    if (hasWebhooks()) {
+      notes.add(
+          new Note(
+              "the backup's admission webhooks are disabled until the workers are reconnected, and stay so if the run stops earlier, until you resume it. Nothing that is written meanwhile is validated or mutated by them, so new pods lack injected sidecars",
+              List.of(),
+              Next.kubectl("get pods -A --sort-by=.metadata.creationTimestamp")
+                  .as("afterwards, shows the new pods last; delete those that need a webhook")));
+    }
     Set<String> listed =
         found.blueprint().hosts().stream().map(HostSpec::nodeName).collect(Collectors.toSet());
     List<String> others =

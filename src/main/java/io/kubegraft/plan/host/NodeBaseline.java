@@ -10,14 +10,18 @@ import java.util.stream.Collectors;
 
 /// What the hosts of a new cluster are compared with, since they have no donor.
 public final class NodeBaseline {
+  /// The features of x86-64-v2, as /proc/cpuinfo names them.
+  private static final List<String> X86_64_V2 =
+      List.of("cx16", "lahf_lm", "popcnt", "pni", "ssse3", "sse4_1", "sse4_2");
+
   private NodeBaseline() {}
 
-  /// The kernel modules that a node loads at boot.
+  /// The kernel modules that a node loads at boot. kube-proxy needs nf_conntrack in every mode.
   public static Set<String> modules(boolean ipvs) {
     return ipvs
         ? Set.of(
             "overlay", "br_netfilter", "nf_conntrack", "ip_vs", "ip_vs_rr", "ip_vs_wrr", "ip_vs_sh")
-        : Set.of("overlay", "br_netfilter");
+        : Set.of("overlay", "br_netfilter", "nf_conntrack");
   }
 
   /// @param reference the host whose OS family, cgroup version and firewall it must share
@@ -69,6 +73,25 @@ public final class NodeBaseline {
         "5.13 or newer for kube_proxy_mode nftables",
         Code.HOST_KERNEL,
         Next.none());
+  }
+
+  /// Calico's amd64 images are built for x86-64-v2, which QEMU's generic CPU models lack.
+  public static FitnessRow calicoCpu(List<String> cpuFlags, String host) {
+    String wanted = "x86-64-v2 for Calico";
+    if (cpuFlags.isEmpty()) {
+      return FitnessRow.unknown("CPU", wanted, Next.on(host, "grep -m 1 flags /proc/cpuinfo"));
+    }
+    List<String> missing = X86_64_V2.stream().filter(flag -> !cpuFlags.contains(flag)).toList();
+    return FitnessRow.of(
+        "CPU",
+        missing.isEmpty(),
+        missing.isEmpty() ? "x86-64-v2" : "no " + String.join(", ", missing),
+        wanted,
+        Code.HOST_SYSTEM,
+        Next.words("set the virtual machine's CPU type to host, and power it off and on")
+            .then(
+                Next.edit("the inventory", "kube_network_plugin: flannel")
+                    .as("alternatively; Flannel runs on this CPU")));
   }
 
   /// A host that is a container can't load a module.

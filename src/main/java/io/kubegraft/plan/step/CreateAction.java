@@ -2,6 +2,7 @@ package io.kubegraft.plan.step;
 
 import io.kubegraft.cluster.host.CreationState;
 import io.kubegraft.layout.LayoutFile;
+import io.kubegraft.plan.step.Effect.ChangesManifests;
 import io.kubegraft.plan.step.Effect.CreatesCluster;
 import io.kubegraft.plan.step.UpgradeAction.ReleasedFile;
 import java.util.List;
@@ -171,7 +172,10 @@ public sealed interface CreateAction extends Action {
   }
 
   /// @param endpoint host:port for new nodes
-  record Init(String nodeName, Map<String, String> labels, String endpoint)
+  /// @param disablesWebhooks whether the API server calls no admission webhook until
+  ///   [EnableWebhooks]
+  record Init(
+      String nodeName, Map<String, String> labels, String endpoint, boolean disablesWebhooks)
       implements CreateAction {
     /// One surviving worker whose pods do not stop must not keep the API down.
     @Override
@@ -186,7 +190,21 @@ public sealed interface CreateAction extends Action {
 
     @Override
     public String inWords() {
-      return "kubeadm init, with the control plane endpoint " + endpoint;
+      return "kubeadm init, with the control plane endpoint "
+          + endpoint
+          + (disablesWebhooks ? " and admission webhooks disabled" : "");
+    }
+  }
+
+  record EnableWebhooks() implements CreateAction {
+    @Override
+    public Handling handling() {
+      return open("enable-webhooks", List.of(new ChangesManifests(List.of("kube-apiserver"))));
+    }
+
+    @Override
+    public String inWords() {
+      return "restart the API server with admission webhooks enabled";
     }
   }
 

@@ -1,12 +1,13 @@
 # shellcheck shell=sh
 # Starts the first control plane. Each of these phases can run again. After a failure, logs follow the line $heading.
-: "${config?}" "${heading?}"
+# $skip names more phases to skip, each after a comma.
+: "${config?}" "${heading?}" "${skip?}"
 . ../step/control-plane-logs.sh
 . ../step/lock-files.sh
 lock_files
 systemctl --quiet enable kubelet.service || exit
 systemctl reset-failed kubelet.service 2>/dev/null
-if ! kubeadm init --config "$config" --skip-token-print --skip-phases=preflight,certs,kubeconfig,addon,show-join-command 2>&1; then
+if ! kubeadm init --config "$config" --skip-token-print --skip-phases="preflight,certs,kubeconfig,addon,show-join-command$skip" 2>&1; then
   echo "$heading"
   control_plane_logs kube-apiserver kube-controller-manager kube-scheduler
   exit 1

@@ -37,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -45,10 +46,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BootstrapPlanTest {
-  private static final CreationState BLANK =
-      new CreationState(CreationState.Stage.NONE, "", "", "", "", false, true);
+  private static final String X86_64_V2 = "fpu pni ssse3 cx16 sse4_1 sse4_2 popcnt lahf_lm";
+  private static final CreationState BLANK = blank(X86_64_V2, "");
 
   private String inventory = Blueprints.inventory("h1", "h2", "h4 h5");
+  private String network = "cilium";
   private String variables = "";
   private Optional<BackedUpCluster> backup = Optional.empty();
   private final Map<String, Consumer<Sample>> facts = new HashMap<>();
@@ -56,19 +58,37 @@ class BootstrapPlanTest {
   private final Map<String, Reach> ports = new HashMap<>();
   private final SortedMap<String, Problem> unread = new TreeMap<>();
 
+  private static CreationState blank(String cpuFlags, String trustedSources) {
+    return new CreationState(
+        CreationState.Stage.NONE,
+        "",
+        "",
+        "",
+        "",
+        false,
+        true,
+        Stream.of(cpuFlags.split(" ", -1)).filter(it -> !it.isEmpty()).toList(),
+        List.of(trustedSources.split(" ", -1)));
+  }
+
   private Blueprint blueprint() {
     return Blueprint.of(
-        Blueprints.read(inventory, "kube_network_plugin: cilium, " + variables),
+        Blueprints.read(inventory, "kube_network_plugin: " + network + ", " + variables),
         Blueprint.DEFAULT_VERSION,
         backup);
   }
 
-  private Plan plan() {
+  private CreateFindings findings() {
     Blueprint blueprint = blueprint();
     SortedMap<String, CreateFindings.Found> hosts = new TreeMap<>();
     blueprint.hosts().forEach(host -> hosts.put(host.name(), found(host.name())));
     hosts.keySet().removeAll(unread.keySet());
-    CreateFindings found = CreateFindings.of(blueprint, new HostAnswers<>(hosts, unread));
+    return CreateFindings.of(blueprint, new HostAnswers<>(hosts, unread));
+  }
+
+  private Plan plan() {
+    Blueprint blueprint = blueprint();
+    CreateFindings found = findings();
     List<Refusal> refusals = CreateAdmission.ofHosts(found);
     if (refusals.isEmpty()) {
       Map<String, Map<String, Reach>> reaches = new HashMap<>();
@@ -144,7 +164,15 @@ class BootstrapPlanTest {
 
   private CreationState claimed(String ca, String etcdCa, String apiServer) {
     return new CreationState(
-        CreationState.Stage.BOOTSTRAP, blueprint().identity(), ca, etcdCa, apiServer, false, true);
+        CreationState.Stage.BOOTSTRAP,
+        blueprint().identity(),
+        ca,
+        etcdCa,
+        apiServer,
+        false,
+        true,
+        List.of(),
+        List.of());
   }
 
   @ParameterizedTest
@@ -236,6 +264,81 @@ class BootstrapPlanTest {
   }
 
   @Test
+  void everyProxyModeLoadsConnectionTracking() {
+    assertThat(Plans.action(plan(), "prepare/h4").inWords()).contains("module nf_conntrack");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "calico, h5, amd64, fpu pni cx16 lahf_lm, 'no popcnt, ssse3, sse4_1, sse4_2'",
+    "calico, h5, amd64, '', unknown",
+    "calico, h5, arm64, '',",
+    "calico, h2, amd64, fpu,",
+    "flannel, h5, amd64, fpu,"
+  })
+  void calicoNeedsX8664V2OnItsAmd64Nodes(
+      String plugin, String host, String architecture, String flags, @Nullable String found) {
+    network = plugin;
+    facts.put(host, it -> it.architecture = architecture);
+    states.put(host, blank(flags, ""));
+
+    assertThat(CreateAdmission.ofHosts(findings()))
+        .extracting(it -> it.what().lines().toList().getLast())
+        .isEqualTo(
+            found == null
+                ? List.of()
+                : List.of("CPU: found " + found + ", expected x86-64-v2 for Calico"));
+  }
+
+  private void firewalldOn(String... hosts) {
+    Stream.of(hosts).forEach(host -> facts.put(host, it -> it.firewalls.add("firewalld")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', false",
+    "10.233.64.0/24, false",
+    "10.0.0.0/24, false",
+    "10.0.0.0/24 10.233.64.0/18, true",
+    "0.0.0.0/0, true"
+  })
+  void aFirewalldThatStaysMustTrustThePodSubnet(String sources, boolean accepted) {
+    firewalldOn("h1", "h2", "h4");
+    states.put("h1", blank("", "10.233.64.0/18"));
+    states.put("h4", blank("", sources));
+
+    if (accepted) {
+      assertThat(plan().refusals()).isEmpty();
+    } else {
+      Plans.assertRefused(plan(), "h4: firewalld does not trust the pod subnet 10.233.64.0/18");
+    }
+  }
+
+  @Test
+  void aFirewalldThatThePlanTurnsOffIsNoObstacle() {
+    firewalldOn("h4", "h5");
+
+    assertThat(plan().refusals()).isEmpty();
+  }
+
+  @Test
+  void theAdviceForFirewalldOpensEverythingThatEachHostNeeds() {
+    network = "calico";
+    firewalldOn("h1", "h2", "h4");
+
+    assertThat(plan().refusals().getFirst().next().inWords(Operator.unknown()))
+        .startsWith(
+            """
+            ssh h1 'firewall-cmd --permanent --add-port=6443/tcp --add-port=10250/tcp --add-port=4789/udp\
+             && firewall-cmd --permanent --zone=trusted --add-source=10.233.64.0/18 && firewall-cmd --reload'
+            ssh h2 'firewall-cmd --permanent --add-port=2379-2380/tcp && firewall-cmd --reload'
+            ssh h4 'firewall-cmd --permanent --add-port=10250/tcp --add-port=4789/udp\
+             && firewall-cmd --permanent --zone=trusted --add-source=10.233.64.0/18 && firewall-cmd --reload'
+            alternatively\
+            """);
+  }
+
+  @Test
   void anUnreachableHostRefusesEverything() {
     unread.put("h5", new Problem(Code.SSH_UNREACHABLE, "no route", Next.apply()));
 
@@ -314,7 +417,34 @@ class BootstrapPlanTest {
     assertThat(Plans.before(plan, "cluster-keys/h1")).contains("restore-files/h1");
     assertThat(plan.steps())
         .extracting(step -> step.action().kind())
-        .doesNotContain("etcd-ca", "manifest", "chart");
+        .doesNotContain("etcd-ca", "manifest", "chart", "enable-webhooks");
+    assertThat(Plans.action(plan, "init/h1").inWords()).doesNotContain("webhooks");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mutating, false", "validating, false", "validating, true"})
+  void webhooksAreOffUntilTheWorkersAreReconnectedAndOnBeforeAnyNodeJoins(
+      String kind, boolean resumed) {
+    rebuilding();
+    backup =
+        Optional.of(
+            Blueprints.backup(Blueprints.kubeadmFiles(), kind + "webhookconfigurations/policy"));
+    variables = "loadbalancer_apiserver: {address: 10.0.0.100}";
+    if (resumed) {
+      interrupted();
+      states.put("h1", claimed("ca", "etcd-ca", blueprint().kubernetes().toString()));
+    }
+
+    Plan plan = plan();
+
+    assertThat(Plans.action(plan, "init/h1").inWords()).contains("admission webhooks disabled");
+    assertThat(Plans.before(plan, "enable-webhooks/h1"))
+        .contains("adopt/h1", "network-restart/h4", "node-ready/h1");
+    assertThat(Plans.before(plan, "load-balancer/h1/2")).contains("enable-webhooks/h1");
+    assertThat(Plans.before(plan, "bootstrapped/h1")).contains("load-balancer/h1/2");
+    assertThat(plan.notes()).anyMatch(it -> it.text().contains("webhooks are disabled until"));
+    assertThat(((CreateAction.WriteFiles) Plans.action(plan, "configure/h1")).files())
+        .noneMatch(file -> file.text().contains("AdmissionWebhook"));
   }
 
   @Test
