@@ -153,7 +153,7 @@ public enum Setting {
       API_SERVER,
       "audit-log-path",
       BY_RECONFIGURE,
-      "In the pod; `-` is its standard output"),
+      "In the pod, where its directory is the host's /var/log/kubernetes/audit; `-` is the standard output"),
   AUDIT_LOG_MAXAGE(NUMBER, "30", API_SERVER, "audit-log-maxage", BY_RECONFIGURE, ""),
   AUDIT_LOG_MAXBACKUPS(NUMBER, "10", API_SERVER, "audit-log-maxbackup", BY_RECONFIGURE, ""),
   AUDIT_LOG_MAXSIZE(NUMBER, "100", API_SERVER, "audit-log-maxsize", BY_RECONFIGURE, ""),

@@ -106,7 +106,7 @@ public record KubeadmTemplate(Blueprint blueprint) {
     }
     if (settings().isOn(Setting.KUBERNETES_AUDIT)) {
       server.put("audit-policy-file", AUDIT_POLICY);
-      cluster.withArray("/apiServer/extraVolumes").addAll(auditVolumes());
+      cluster.withArray("/apiServer/extraVolumes").addAll(new AuditLog(settings()).volumes());
     }
     server.putAll(flags(SettingPlace.API_SERVER));
     // The flag replaces kubeadm's own, which has only this plugin.
@@ -122,18 +122,6 @@ public record KubeadmTemplate(Blueprint blueprint) {
         flags(SettingPlace.CONTROLLER_MANAGER));
     putComponent(cluster, "scheduler", SettingPlace.SCHEDULER, flags(SettingPlace.SCHEDULER));
     return cluster;
-  }
-
-  public static List<JsonNode> auditVolumes() {
-    return YamlTree.parse(
-            """
-            extraVolumes:
-            - {name: audit-policy, hostPath: /etc/kubernetes/audit-policy, mountPath: /etc/kubernetes/audit-policy, readOnly: true}
-            - {name: audit-logs, hostPath: /var/log/kubernetes/audit, mountPath: /var/log/audit, pathType: DirectoryOrCreate}
-            """)
-        .path("extraVolumes")
-        .valueStream()
-        .toList();
   }
 
   private Map<String, String> flags(SettingPlace place) {

@@ -1,7 +1,9 @@
 package io.kubegraft.layout;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kubegraft.cluster.value.Cidr;
 import io.kubegraft.inventory.Setting;
+import io.kubegraft.inventory.SettingPlace;
 import io.kubegraft.inventory.Settings;
 import io.kubegraft.release.Companion;
 import io.kubegraft.release.ImageReference;
@@ -31,6 +33,7 @@ public final class SettingRules {
     rules.network();
     rules.endpoint();
     rules.oidc();
+    rules.auditLog();
     return rules.found;
   }
 
@@ -109,13 +112,35 @@ public final class SettingRules {
           Setting.KUBE_PODS_SUBNET,
           "(%s) has room for %d of the %d nodes"
               .formatted(pods.text(), ranges, blueprint.nodes().size()));
-      long addresses = (1L << (32 - nodePrefix)) - 2;
+      long addresses = podAddresses(nodePrefix);
       require(
           addresses >= settings.value(Setting.KUBELET_MAX_PODS).asLong(),
           Setting.KUBELET_MAX_PODS,
           "is more than the %d addresses of a node (kube_network_node_prefix)"
               .formatted(addresses));
     }
+  }
+
+  /// How many pods get an address from a node's IPv4 range.
+  public static long podAddresses(long nodePrefix) {
+    return (1L << (32 - nodePrefix)) - 2;
+  }
+
+  private void auditLog() {
+    AuditLog log = new AuditLog(settings);
+    Optional<String> path = log.path();
+    if (path.isEmpty() || blueprint.backup().isPresent()) {
+      return;
+    }
+    List<JsonNode> volumes = new ArrayList<>(settings.volumes(SettingPlace.API_SERVER));
+    if (settings.isOn(Setting.KUBERNETES_AUDIT)) {
+      volumes.addAll(log.volumes());
+    }
+    Setting extraArgs = Setting.KUBE_KUBEADM_APISERVER_EXTRA_ARGS;
+    require(
+        AuditLog.isWritable(path.get(), volumes),
+        settings.value(extraArgs).has("audit-log-path") ? extraArgs : Setting.AUDIT_LOG_PATH,
+        "names %s, which %s".formatted(path.get(), AuditLog.NOT_MOUNTED));
   }
 
   private void network() {

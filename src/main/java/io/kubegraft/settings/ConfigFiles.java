@@ -1,5 +1,6 @@
 package io.kubegraft.settings;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kubegraft.cluster.host.HostConfig;
 import io.kubegraft.cluster.node.Node;
 import java.util.Comparator;
@@ -105,6 +106,11 @@ public final class ConfigFiles {
         .map(Map.Entry::getKey)
         .max(Comparator.naturalOrder())
         .orElse("/etc/sysctl.d/99-sysctl.conf");
+  }
+
+  /// The kubelet's configuration file.
+  public JsonNode kubelet() {
+    return naming(config.kubelet(), () -> new YamlEditor(required(config.kubelet())).get(""));
   }
 
   public PodManifest manifest(Subject subject) {

@@ -23,7 +23,10 @@ public record DesiredValue(
     return new DesiredValue(subject, variable, key, other, secret);
   }
 
-  public boolean isMetBy(Optional<String> live) {
+  /// An absent key meets a value that is the component's default.
+  public boolean isMetBy(Optional<String> written) {
+    Optional<String> live =
+        value.isEmpty() || written.equals(value) ? written : Defaults.effective(this, written);
     if (live.equals(value) || live.isEmpty() || value.isEmpty()) {
       return live.equals(value);
     }

@@ -6,6 +6,7 @@ import io.kubegraft.inventory.Setting;
 import io.kubegraft.inventory.SettingFormat;
 import io.kubegraft.inventory.SettingPlace;
 import io.kubegraft.inventory.Settings;
+import io.kubegraft.layout.AuditLog;
 import io.kubegraft.layout.ContainerdTemplates;
 import io.kubegraft.layout.KubeadmTemplate;
 import java.util.LinkedHashMap;
@@ -88,7 +89,7 @@ public final class DesiredValues {
     Stream.of(Setting.values())
         .filter(it -> it.key().startsWith("audit-"))
         .forEach(it -> put(Subject.API_SERVER, audit, "--" + it.key(), it.byDefault()));
-    volumes(Subject.API_SERVER, audit, KubeadmTemplate.auditVolumes());
+    volumes(Subject.API_SERVER, audit, new AuditLog(settings).volumes());
     put(
         Subject.API_SERVER,
         settings.isSet(Setting.AUDIT_POLICY_CUSTOM_RULES)

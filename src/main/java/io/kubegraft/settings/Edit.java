@@ -13,6 +13,11 @@ public record Edit(DesiredValue to, Optional<String> from, Optional<String> orig
     return to.with(from);
   }
 
+  /// Whether it only writes or removes the component's default.
+  boolean keepsEffectiveValue() {
+    return to.isMetBy(from) || undo().isMetBy(to.value());
+  }
+
   /// Hides these edits' secrets in what another program has printed.
   public static String mask(String text, List<Edit> edits) {
     return edits.stream()

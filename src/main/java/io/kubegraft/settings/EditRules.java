@@ -1,13 +1,10 @@
 package io.kubegraft.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.value.Cidr;
-import io.kubegraft.cluster.value.Resources;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,74 +106,25 @@ public final class EditRules {
     };
   }
 
-  /// Whether the kubelet would reject its saved CPU or memory assignments. The node is then drained
-  /// first.
+  /// Whether the kubelet would reject its saved CPU or memory assignments, or the NUMA placement of
+  /// its pods. The node is then drained first.
   public static boolean needsDrain(List<Edit> edits, ConfigFiles files) {
-    Predicate<String> changes =
-        keys ->
-            edits.stream()
-                .anyMatch(
-                    it -> it.to().subject() == Subject.KUBELET && it.to().key().matches(keys));
-    Predicate<String> isStatic =
-        key ->
-            new YamlEditor(files.text(files.config().kubelet()).orElseThrow())
-                .get(key)
+    List<DesiredValue> changes =
+        edits.stream()
+            .filter(it -> it.to().subject() == Subject.KUBELET && !it.keepsEffectiveValue())
+            .map(Edit::to)
+            .toList();
+    Predicate<String> changed = keys -> changes.stream().anyMatch(it -> it.key().matches(keys));
+    return changed.test("(cpu|memory)ManagerPolicy.*|reservedMemory")
+        || (changed.test("reservedSystemCPUs|\\w+Reserved/cpu")
+            && files.kubelet().path("cpuManagerPolicy").asText().equalsIgnoreCase("static"))
+        || (changed.test("topologyManager.*")
+            && files
+                .with(changes)
+                .kubelet()
+                .path("topologyManagerPolicy")
                 .asText()
-                .equalsIgnoreCase("static");
-    return changes.test("(cpu|memory)ManagerPolicy.*|reservedMemory")
-        || (changes.test("reservedSystemCPUs|\\w+Reserved/cpu")
-            && isStatic.test("cpuManagerPolicy"));
-  }
-
-  /// How much of a node's allocatable resources these edits of its kubelet take away.
-  ///
-  /// @throws IllegalArgumentException for a malformed quantity
-  public static Resources taken(List<Edit> edits) {
-    return new Resources(
-        growth(edits, "\\w+Reserved/cpu", "0", 3),
-        growth(edits, "\\w+Reserved/memory|evictionHard/memory.available", "0", 0),
-        -growth(edits, "maxPods", "110", 0));
-  }
-
-  /// A restarted kubelet admits its pods again, and kills those that no longer fit.
-  ///
-  /// @param free what is allocatable and not requested
-  public static Optional<String> overcommitted(List<Edit> edits, Resources free) {
-    Resources taken = taken(edits);
-    Resources missing = taken.minus(free);
-    List<String> lacks = new ArrayList<>();
-    if (taken.pods() > 0 && missing.pods() > 0) {
-      lacks.add("maxPods is " + missing.pods() + " too low");
-    }
-    if (taken.milliCpu() > 0 && missing.milliCpu() > 0) {
-      lacks.add(missing.milliCpu() + "m of CPU is missing");
-    }
-    if (taken.memory() > 0 && missing.memory() > 0) {
-      lacks.add(Math.ceilDiv(missing.memory(), 1 << 20) + "Mi of memory is missing");
-    }
-    return lacks.isEmpty()
-        ? Optional.empty()
-        : Optional.of("its running pods would no longer fit: " + String.join(", ", lacks));
-  }
-
-  private static long growth(List<Edit> edits, String keys, String unset, int scale) {
-    return edits.stream()
-        .filter(it -> it.to().key().matches(keys))
-        .mapToLong(it ->
-            amount(it.to().value().orElse(unset))
-                .subtract(amount(it.from().orElse(unset)))
-                .movePointRight(scale)
-                .longValue())
-        .sum();
-  }
-
-  private static BigDecimal amount(String json) {
-    String text = Values.parse(json).asText();
-    try {
-      return text.endsWith("%") ? BigDecimal.ZERO : new Quantity(text).getNumericalAmount();
-    } catch (IllegalArgumentException | ArithmeticException _) {
-      throw new IllegalArgumentException(json + " is not a number or a quantity");
-    }
+                .matches("restricted|single-numa-node"));
   }
 
   /// @param size of the largest member's database
@@ -194,14 +142,24 @@ public final class EditRules {
         .map(_ -> "etcd would soon be read-only: its database already has " + size + " bytes");
   }
 
-  /// Such a taint evicts pods at once, whatever their disruption budgets allow.
-  public static Optional<String> evicts(List<Edit> edits, Node node) {
-    return edits.stream()
-        .map(Edit::to)
-        .filter(it ->
-            it.key().endsWith(":NoExecute") && it.value().isPresent() && !node.unschedulable())
-        .findFirst()
-        .map(_ -> "a NoExecute taint ignores disruption budgets, so drain the node first");
+  /// A NoExecute taint evicts pods at once, whatever their disruption budgets allow. So the node
+  /// must be cordoned, and have no workload left that does not tolerate it.
+  public static Optional<String> evicts(List<Edit> edits, Node node, List<PodInfo> pods) {
+    for (Edit edit : edits) {
+      String key = edit.to().key();
+      if (!key.endsWith(":NoExecute") || edit.to().value().isEmpty()) {
+        continue;
+      }
+      Set<String> tolerations =
+          Set.of("*", key.substring(ConfigFiles.TAINT.length(), key.lastIndexOf(':')));
+      if (!node.unschedulable()
+          || pods.stream()
+              .filter(pod -> !pod.isOfDaemonSet() && !pod.mirror())
+              .anyMatch(pod -> Collections.disjoint(pod.tolerates(), tolerations))) {
+        return Optional.of("a NoExecute taint ignores disruption budgets, so drain the node first");
+      }
+    }
+    return Optional.empty();
   }
 
   /// Why an address can't be the cluster's upstream DNS server. A loop crashes every CoreDNS pod.
@@ -214,21 +172,6 @@ public final class EditRules {
         .filter(it -> it.contains(address))
         .findFirst()
         .map(_ -> "would send queries back to the cluster's own DNS");
-  }
-
-  /// At its next restart, the kubelet kills pods whose node selector no longer matches.
-  public static Optional<String> deselects(List<Edit> edits, List<PodInfo> pods) {
-    return pods.stream()
-        .filter(pod -> !pod.isOfDaemonSet() && !pod.ended())
-        .filter(pod ->
-            pod.selector().entrySet().stream()
-                .anyMatch(label ->
-                    edits.stream()
-                        .anyMatch(it ->
-                            it.to().key().equals(ConfigFiles.LABEL + label.getKey())
-                                && !it.to().isMetBy(Optional.of(label.getValue())))))
-        .findFirst()
-        .map(pod -> "pod " + pod.fullName() + " selects the old label, so drain the node first");
   }
 
   /// The kubelet probes an etcd pod at its metrics URL, and kills it if nothing listens there.

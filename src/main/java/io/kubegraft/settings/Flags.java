@@ -56,7 +56,7 @@ public record Flags(List<String> words) {
     return words.stream().filter(word -> sets(word, name)).map(word -> valueOf(word, "true"));
   }
 
-  private Stream<String> items(String name) {
+  Stream<String> items(String name) {
     return values(name)
         .flatMap(value -> Stream.of(value.split(",")))
         .map(String::strip)

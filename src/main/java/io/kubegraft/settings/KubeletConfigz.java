@@ -13,6 +13,13 @@ public record KubeletConfigz(JsonNode config) {
     return config.at("/" + key).asOptional().map(JsonNode::toString);
   }
 
+  /// Whether its serving certificate is the one that the kubelet generates when it gets none from
+  /// the cluster or from a file.
+  public boolean isSelfSigned() {
+    return !config.path("serverTLSBootstrap").asBoolean()
+        && config.path("tlsCertFile").asText().matches("|/var/lib/kubelet/pki/kubelet\\.crt");
+  }
+
   /// The kubelet omits zero values, and shows a default for a key that is unset or, as kubeadm
   /// writes it, `0s`.
   public boolean has(DesiredValue value) {

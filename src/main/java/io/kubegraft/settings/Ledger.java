@@ -161,7 +161,8 @@ public record Ledger(List<Entry> entries) {
     return entries.stream().filter(it -> it.store == store && files.holds(it.edit.to()));
   }
 
-  /// A node that joined after a change has copied its values, but not its record.
+  /// A node that joined after a change has copied its values, but not its record. Labels and taints
+  /// are never copied.
   public Ledger inheriting(Collection<Entry> ofPeers, Node node) {
     Set<String> own =
         entries.stream().map(it -> it.store + it.edit.to().id()).collect(Collectors.toSet());
@@ -169,6 +170,7 @@ public record Ledger(List<Entry> entries) {
         Stream.concat(
                 entries.stream(),
                 ofPeers.stream()
+                    .filter(it -> it.edit.to().subject() != Subject.NODE)
                     .filter(it ->
                         it.since <= node.created().getEpochSecond()
                             && !own.contains(it.store + it.edit.to().id())))

@@ -3,6 +3,7 @@ package io.kubegraft.settings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kubegraft.layout.AuditLog;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,6 +43,10 @@ public final class PodManifest implements ConfigDocument {
         .flatMap(mount ->
             volume(mount)
                 .map(it -> trimmed(it.hostPath()) + path.substring(trimmed(mount).length())));
+  }
+
+  boolean isWritable(String path) {
+    return AuditLog.isWritable(path, yaml.get(mounts).valueStream().toList());
   }
 
   private static String trimmed(String path) {

@@ -53,6 +53,7 @@ class TemplatesTest {
           supplementary_addresses_in_ssl_keys: [api.test] | kubeadm-config.yaml | - api.test
           kube_encrypt_secret_data: true | kubeadm-config.yaml | name: encryption-provider-config
           kubernetes_audit: true, audit_log_maxage: 7 | kubeadm-config.yaml | name: audit-log-maxage value: '7'
+          kubernetes_audit: true, audit_log_path: /var/log/a.json | kubeadm-config.yaml | hostPath: /var/log/kubernetes/audit mountPath: /var/log pathType
           kube_oidc_auth: true, kube_oidc_client_id: 'a: b' | kubeadm-config.yaml | name: oidc-client-id value: 'a: b'
           kube_apiserver_enable_admission_plugins: [AlwaysPullImages] | kubeadm-config.yaml | NodeRestriction,AlwaysPullImages
           kube_kubeadm_scheduler_extra_args: {v: 4} | kubeadm-config.yaml | name: v value: '4'
@@ -69,6 +70,24 @@ class TemplatesTest {
   void aVariableReachesItsFile(String variables, String file, String expected) {
     assertThat(text(Blueprints.of(variables), file)).contains(expected);
     assertThat(text(Blueprints.of(""), file)).doesNotContain(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          kubernetes_audit: true | false
+          kubernetes_audit: true, audit_log_path: '-' | false
+          kubernetes_audit: true, audit_log_path: /audit.log | true
+          kubernetes_audit: true, audit_log_path: logs/audit.log | true
+          kubernetes_audit: true, audit_log_path: /etc/kubernetes/ssl/audit.log | true
+          kube_kubeadm_apiserver_extra_args: {audit-log-path: /b/log} | true
+          kube_kubeadm_apiserver_extra_args: {audit-log-path: /b/log}, apiserver_extra_volumes: [{name: a, hostPath: /a, mountPath: /b, readOnly: false}] | false
+          """)
+  void anAuditLogIsOnAWritableVolume(String variables, boolean refused) {
+    assertThat(SettingRules.check(Blueprints.of(variables))).hasSize(refused ? 1 : 0);
   }
 
   @Test

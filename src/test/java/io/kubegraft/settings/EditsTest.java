@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kubegraft.cluster.host.HostConfig;
-import io.kubegraft.cluster.rolling.PodInfo;
-import io.kubegraft.cluster.value.Resources;
-import io.kubegraft.plan.Clusters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,26 +19,6 @@ class EditsTest {
         new DesiredValue(subject, "variable", key, Optional.of(to), false),
         Optional.of(from),
         Optional.of(from));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          maxPods | 110 | 100 | false
-          maxPods | 110 | 99 | true
-          kubeReserved/cpu | "100m" | "0.6" | false
-          systemReserved/cpu | "100m" | "1" | true
-          evictionHard/memory.available | "100Mi" | "2Gi" | true
-          kubeReserved/memory | "4Gi" | "2Gi" | false
-          """)
-  void runningPodsMustStillFit(String key, String from, String to, boolean refused) {
-    assertThat(
-            EditRules.overcommitted(
-                    List.of(edit(Subject.KUBELET, key, from, to)), new Resources(500, 1L << 30, 10))
-                .isPresent())
-        .isEqualTo(refused);
   }
 
   @ParameterizedTest
@@ -67,17 +43,6 @@ class EditsTest {
   })
   void anUpstreamIsAnAddressOutsideTheCluster(String address, boolean refused) {
     assertThat(EditRules.badUpstream(address, "10.233.0.0/18").isPresent()).isEqualTo(refused);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"NoExecute,true", "NoSchedule,false"})
-  void aTaintEvictsNothingFromANodeInService(String effect, boolean refused) {
-    assertThat(
-            EditRules.evicts(
-                    List.of(edit(Subject.NODE, "taint a:" + effect, "", "b")),
-                    new Clusters().state().nodes().getFirst())
-                .isPresent())
-        .isEqualTo(refused);
   }
 
   @ParameterizedTest
@@ -151,31 +116,6 @@ class EditsTest {
             EditRules.movesProbe(
                     List.of(edit(Subject.ETCD, "ETCD_LISTEN_METRICS_URLS", "", urls)),
                     new YamlEditor("{host: 127.0.0.1, port: probe-port}").get(""))
-                .isPresent())
-        .isEqualTo(refused);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"disk,true", "rack,false"})
-  void aLabelThatARunningPodSelectsStays(String label, boolean refused) {
-    PodInfo pod =
-        new PodInfo(
-            "shop",
-            "db",
-            "1",
-            "node",
-            Optional.empty(),
-            false,
-            false,
-            List.of(),
-            List.of(),
-            Resources.NONE,
-            Set.of(),
-            Map.of("disk", "a"),
-            Set.of());
-    assertThat(
-            EditRules.deselects(
-                    List.of(edit(Subject.NODE, "label " + label, "a", "b")), List.of(pod))
                 .isPresent())
         .isEqualTo(refused);
   }

@@ -1,5 +1,7 @@
 package io.kubegraft.cluster.rolling;
 
+import io.kubegraft.cluster.node.DaemonSet;
+import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.value.Resources;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 /// @param tolerates keys of taints that it puts up with; `*` for all
 /// @param selector labels that its node must have
 /// @param nodes names of the only nodes that it may run on; empty if it is tied to none
+/// @param affinity its required node affinity, of which one term must match; empty if it has none
 public record PodInfo(
     String namespace,
     String name,
@@ -32,13 +35,35 @@ public record PodInfo(
     Resources needs,
     Set<String> tolerates,
     Map<String, String> selector,
-    Set<String> nodes) {
+    Set<String> nodes,
+    List<DaemonSet.Term> affinity) {
   public PodInfo {
     claims = List.copyOf(claims);
     scratch = List.copyOf(scratch);
     tolerates = Set.copyOf(tolerates);
     selector = Map.copyOf(selector);
     nodes = Set.copyOf(nodes);
+    affinity = List.copyOf(affinity);
+  }
+
+  /// A pod without a required node affinity.
+  public PodInfo(
+      String namespace,
+      String name,
+      String id,
+      String node,
+      Optional<Owner> owner,
+      boolean mirror,
+      boolean ended,
+      List<String> claims,
+      List<String> scratch,
+      Resources needs,
+      Set<String> tolerates,
+      Map<String, String> selector,
+      Set<String> nodes) {
+    this(
+        namespace, name, id, node, owner, mirror, ended, claims, scratch, needs, tolerates,
+        selector, nodes, List.of());
   }
 
   /// @param kind such as ReplicaSet
@@ -65,6 +90,12 @@ public record PodInfo(
     return counts.entrySet().stream()
         .map(each -> each.getKey() + (each.getValue() == 1 ? "" : " (" + each.getValue() + ")"))
         .toList();
+  }
+
+  /// Whether its node selector and required node affinity match a node.
+  public boolean selects(Node candidate) {
+    return candidate.labels().entrySet().containsAll(selector.entrySet())
+        && (affinity.isEmpty() || affinity.stream().anyMatch(term -> term.matches(candidate)));
   }
 
   public boolean isOfDaemonSet() {

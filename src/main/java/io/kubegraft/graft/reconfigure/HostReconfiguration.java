@@ -3,7 +3,6 @@ package io.kubegraft.graft.reconfigure;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.etcd.EtcdMember;
 import io.kubegraft.cluster.host.HostConfig;
-import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.graft.step.ManagedFile;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
@@ -21,6 +20,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Script;
+import io.kubegraft.settings.ApiServerRules;
 import io.kubegraft.settings.ConfigFiles;
 import io.kubegraft.settings.DesiredValue;
 import io.kubegraft.settings.Edit;
@@ -133,10 +133,8 @@ public final class HostReconfiguration {
 
   private Optional<String> ofCluster() {
     return switch (action.subject()) {
-      case KUBELET ->
-          Resources.NONE.holds(EditRules.taken(edits)) || EditRules.needsDrain(edits, original)
-              ? Optional.empty()
-              : EditRules.overcommitted(edits, cluster.api().pods().freeOn(action.nodeName()));
+      case KUBELET -> new NodeChecks(cluster.api(), action).ofKubelet(edits, original);
+      case API_SERVER -> ApiServerRules.harm(edits, original);
       case ETCD ->
           EditRules.quotaTooSmall(
               edits,
@@ -144,16 +142,7 @@ public final class HostReconfiguration {
                   .mapToLong(EtcdMember::dbSize)
                   .max()
                   .orElse(0));
-      case NODE ->
-          cluster
-              .api()
-              .nodes()
-              .named(action.nodeName())
-              .flatMap(node -> EditRules.evicts(edits, node))
-              .or(() ->
-                  edits.stream().allMatch(it -> it.from().isEmpty())
-                      ? Optional.empty()
-                      : EditRules.deselects(edits, cluster.api().pods().on(action.nodeName())));
+      case NODE -> new NodeChecks(cluster.api(), action).ofLabelsAndTaints(edits);
       default -> Optional.empty();
     };
   }
@@ -174,6 +163,11 @@ public final class HostReconfiguration {
       Refusal refusal = Reconfigure.unconfirmed(host.name());
       throw new StepException(refusal.code(), refusal.what(), refusal.next());
     }
+    if (action.subject() == Subject.NODE && action.mode() == Reconfigure.Mode.NEW_NODE) {
+      // The join sets the labels and taints.
+      write(Ledger.PATH, ledgerWith(action.edits()));
+      return "recorded its labels and taints";
+    }
     if (edits.isEmpty()) {
       return "no change needed";
     }
@@ -183,14 +177,7 @@ public final class HostReconfiguration {
           throw new StepException(Code.RECONFIGURE, why, Reconfigure.FIX);
         });
     ConfigFiles edited = original.with(values());
-    String ledger =
-        Ledger.in(original.config())
-            .with(
-                action.store(),
-                edits,
-                action.change(),
-                cluster.api().time().instant().getEpochSecond())
-            .text();
+    String ledger = ledgerWith(edits);
     if (action.subject() == Subject.NODE) {
       write(Ledger.PATH, ledger);
       values().forEach(this::setOnNode);
@@ -224,6 +211,13 @@ public final class HostReconfiguration {
     }
     component.afterStart(progress);
     return "changed " + variables();
+  }
+
+  private String ledgerWith(List<Edit> made) {
+    return Ledger.in(original.config())
+        .with(
+            action.store(), made, action.change(), cluster.api().time().instant().getEpochSecond())
+        .text();
   }
 
   private StepException rolledBack(String why, RollbackTimer timer, Work.Progress progress) {

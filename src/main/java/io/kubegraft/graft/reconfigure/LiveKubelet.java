@@ -21,6 +21,7 @@ import io.kubegraft.settings.ConfigFiles;
 import io.kubegraft.settings.DesiredValue;
 import io.kubegraft.settings.Edit;
 import io.kubegraft.settings.EditRules;
+import io.kubegraft.settings.KubeletChange;
 import io.kubegraft.settings.KubeletConfigz;
 import io.kubegraft.settings.Ledger;
 import java.io.IOException;
@@ -102,9 +103,7 @@ final class LiveKubelet implements LiveComponent {
               Code.RECONFIGURE,
               Next.kubectl("get csr").as("a serving certificate may be pending").thenApply());
     }
-    mayEvict =
-        edits.stream()
-            .anyMatch(it -> it.to().key().matches("eviction(Hard|Soft).*|\\w+Reserved/(?!cpu).*"));
+    mayEvict = new KubeletChange(original, edits).mayEvict();
     forgets = EditRules.needsDrain(edits, original);
     taints = api.nodes().named(node).map(Node::taints).orElse(List.of());
   }

@@ -73,6 +73,11 @@ final class PodPages {
                                   "emptyDir", all(),
                                   "persistentVolumeClaim", all(),
                                   "ephemeral", all())),
+                      "securityContext", only(Map.of("sysctls", all())),
+                      "overhead", all(),
+                      "resources", all(),
+                      "initContainers",
+                          only(Map.of("name", all(), "resources", all(), "restartPolicy", all())),
                       "containers", only(Map.of("name", all(), "resources", all())))),
               "status",
               only(Map.of("phase", all()))));

@@ -6,17 +6,22 @@ import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.Sysctl;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.kubegraft.cluster.rolling.NodeLoad;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.cluster.value.Resources;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +55,54 @@ final class PodReader {
         needs(pod),
         tolerates(pod),
         FromApi.orEmpty(pod.getSpec().getNodeSelector()),
-        nodes(pod.getSpec()));
+        nodes(pod.getSpec()),
+        required(pod.getSpec()).stream().map(FromApi::term).toList());
+  }
+
+  static NodeLoad.Admitted admitted(Pod pod) {
+    PodSpec spec = pod.getSpec();
+    Map<String, Long> requests = new HashMap<>();
+    for (String resource : NodeLoad.RESOURCES) {
+      requests.put(resource, resource.equals("pods") ? 1 : requested(spec, resource));
+    }
+    List<Sysctl> sysctls =
+        spec.getSecurityContext() == null
+            ? List.of()
+            : FromApi.orEmpty(spec.getSecurityContext().getSysctls());
+    return new NodeLoad.Admitted(
+        pod(pod), requests, sysctls.stream().map(Sysctl::getName).toList());
+  }
+
+  /// As the kubelet counts it: sidecars run beside the containers, and other init containers before
+  /// them.
+  private static long requested(PodSpec spec, String resource) {
+    long running = 0;
+    long peak = 0;
+    for (Container init : FromApi.orEmpty(spec.getInitContainers())) {
+      long own = requested(init.getResources(), resource);
+      peak = Math.max(peak, running + own);
+      running += "Always".equals(init.getRestartPolicy()) ? own : 0;
+    }
+    for (Container container : FromApi.orEmpty(spec.getContainers())) {
+      running += requested(container.getResources(), resource);
+    }
+    return Math.max(Math.max(peak, running), requested(spec.getResources(), resource))
+        + amount(FromApi.orEmpty(spec.getOverhead()), resource);
+  }
+
+  private static long requested(@Nullable ResourceRequirements resources, String resource) {
+    return resources == null ? 0 : amount(FromApi.orEmpty(resources.getRequests()), resource);
+  }
+
+  /// In the units of [NodeLoad].
+  static Map<String, Long> amounts(Map<String, Quantity> quantities) {
+    return NodeLoad.RESOURCES.stream()
+        .collect(Collectors.toMap(it -> it, it -> amount(quantities, it)));
+  }
+
+  private static long amount(Map<String, Quantity> quantities, String resource) {
+    Quantity quantity = quantities.get(resource);
+    return resource.equals("cpu") ? milliCpu(quantity) : bytes(quantity);
   }
 
   static PodState state(Pod pod) {

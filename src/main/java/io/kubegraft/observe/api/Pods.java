@@ -1,8 +1,10 @@
 package io.kubegraft.observe.api;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.rolling.ApiPods;
+import io.kubegraft.cluster.rolling.NodeLoad;
 import io.kubegraft.cluster.rolling.Occupancy;
 import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.rolling.PodState;
@@ -68,6 +70,28 @@ public final class Pods {
         .minus(
             Resources.sum(
                 on(node).stream().filter(pod -> !pod.ended()).map(PodInfo::needs).toList()));
+  }
+
+  /// Empty if there is no such node. The pods come from the API server's cache, so that asking for
+  /// every node stays cheap.
+  public Optional<NodeLoad> load(String node) {
+    var found = client.nodes().withName(node).get();
+    if (found == null) {
+      return Optional.empty();
+    }
+    List<NodeLoad.Admitted> pods =
+        PodPages.on(
+            client,
+            node,
+            json ->
+                PodReader.admitted(
+                    client.getKubernetesSerialization().convertValue(json, Pod.class)));
+    return Optional.of(
+        new NodeLoad(
+            FromApi.node(found),
+            PodReader.amounts(FromApi.orEmpty(found.getStatus().getCapacity())),
+            PodReader.amounts(FromApi.orEmpty(found.getStatus().getAllocatable())),
+            pods.stream().filter(it -> !it.pod().ended()).toList()));
   }
 
   public List<PodState> statesOn(String node) {

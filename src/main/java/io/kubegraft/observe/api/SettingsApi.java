@@ -52,6 +52,12 @@ public final class SettingsApi {
     return Objects.requireNonNullElse(brief.raw("/api/v1/nodes/" + node + "/proxy/configz"), "{}");
   }
 
+  /// A kubelet's `/stats/summary`, as JSON.
+  public String stats(String node) {
+    return Objects.requireNonNullElse(
+        client.raw("/api/v1/nodes/" + node + "/proxy/stats/summary"), "{}");
+  }
+
   /// Passes authentication, authorization and admission, and stores nothing.
   public void tryWrite() {
     brief

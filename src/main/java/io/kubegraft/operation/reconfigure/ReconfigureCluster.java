@@ -1,5 +1,6 @@
 package io.kubegraft.operation.reconfigure;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.Derived;
 import io.kubegraft.cluster.host.HostConfig;
@@ -19,6 +20,7 @@ import io.kubegraft.observe.host.ConfigProbe;
 import io.kubegraft.observe.host.DnsProbe;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.EtcdEndpoints;
+import io.kubegraft.plan.reconfigure.KubeletCertificates;
 import io.kubegraft.plan.reconfigure.ReconfigureFindings;
 import io.kubegraft.plan.reconfigure.ReconfigurePlan;
 import io.kubegraft.plan.reconfigure.ReconfigureRequest;
@@ -36,6 +38,7 @@ import io.kubegraft.settings.DesiredValue;
 import io.kubegraft.settings.DesiredValues;
 import io.kubegraft.settings.Edit;
 import io.kubegraft.settings.EditRules;
+import io.kubegraft.settings.KubeletConfigz;
 import io.kubegraft.settings.Store;
 import io.kubegraft.settings.Subject;
 import java.util.HashMap;
@@ -143,7 +146,13 @@ public record ReconfigureCluster(ReconfigureRequest request)
         MapReconfiguration.unloaded(api),
         missingSans(session, state, changing),
         validate
-            ? Stream.concat(rejections(session, changing), badUpstreams(session, state, diff))
+            ? Stream.of(
+                    rejections(session, changing, diff.change()),
+                    KubeletCertificates.rejection(
+                        state.nodes(), changing, node -> configz(api, node))
+                        .stream(),
+                    badUpstreams(session, state, diff))
+                .flatMap(it -> it)
                 .toList()
             : List.of(),
         drained.isEmpty()
@@ -176,7 +185,17 @@ public record ReconfigureCluster(ReconfigureRequest request)
                             .orElse(List.of()))));
   }
 
-  private static Stream<String> rejections(Session session, List<OfHost> hosts) {
+  private static Optional<KubeletConfigz> configz(KubeApi api, String node) {
+    try {
+      return Optional.of(new KubeletConfigz(api.settingsApi().configz(node)))
+          .filter(it -> it.config().isObject());
+    } catch (KubernetesClientException | IllegalArgumentException _) {
+      // A kubelet that the API server can't reach has nothing to lose.
+      return Optional.empty();
+    }
+  }
+
+  private static Stream<String> rejections(Session session, List<OfHost> hosts, String change) {
     Map<String, OfHost> changed =
         hosts.stream()
             .filter(it -> !it.edits().isEmpty())
@@ -201,7 +220,7 @@ public record ReconfigureCluster(ReconfigureRequest request)
                                   Store.HOST,
                                   own.settings().host().nodeName(),
                                   edits,
-                                  "",
+                                  change,
                                   Reconfigure.Mode.LIVE),
                               own.config())
                               .rejection(

@@ -32,6 +32,7 @@ import io.kubegraft.problem.Next;
 import io.kubegraft.settings.DesiredValue;
 import io.kubegraft.settings.Edit;
 import io.kubegraft.settings.EditRules;
+import io.kubegraft.settings.LabelChange;
 import io.kubegraft.settings.Store;
 import io.kubegraft.settings.Subject;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -54,6 +56,10 @@ public final class ReconfigurePlan {
   private final ReconfigureRequest request;
   private final ClusterState state;
   private final List<OfHost> hosts;
+
+  /// By host, why its pods may not be evicted.
+  private final Map<String, LeftOut> heldBack = new LinkedHashMap<>();
+
   private final StepList steps = new StepList();
   private final List<Note> notes = new ArrayList<>();
   private List<Step> last = List.of();
@@ -63,7 +69,14 @@ public final class ReconfigurePlan {
     this.found = found;
     this.request = request;
     this.state = found.state();
-    this.hosts = changing(found.diff(), request.scope());
+    List<OfHost> changing = changing(found.diff(), request.scope());
+    for (OfHost host : changing) {
+      if (needsDrain(host)) {
+        Evictions.heldBack(host.name(), found.occupancy().on(nodeName(host)), request.eviction())
+            .ifPresent(why -> heldBack.put(host.name(), why));
+      }
+    }
+    this.hosts = changing.stream().filter(it -> !heldBack.containsKey(it.name())).toList();
   }
 
   public static Plan of(ClusterSpec spec, ReconfigureFindings found, ReconfigureRequest request) {
@@ -130,16 +143,35 @@ public final class ReconfigurePlan {
       return Plan.refused(refusals);
     }
     notes.addAll(new ReconfigureNotes(found, request).all());
+    notes.addAll(leavingDaemonSets());
     if (request.scope().rollback()) {
       notes.add(
           new Note(
-              steps.all().isEmpty()
+              steps.all().isEmpty() && heldBack.isEmpty()
                   ? "no change is left to roll back"
                   : "revert the inventory, too, or the next reconfigure repeats the change"));
     }
     Set<String> opens = new TreeSet<>(steps.hosts());
     opens.add(state.api().coordinator());
     return new Plan(steps.all(), List.of(), leftOut(), notes, spec.withJumps(opens));
+  }
+
+  private List<Note> leavingDaemonSets() {
+    Map<String, List<String>> nodes = new TreeMap<>();
+    for (OfHost host : hosts) {
+      List<Edit> edits = host.edits(Subject.NODE);
+      if (!edits.isEmpty()) {
+        LabelChange.of(host.settings().node().orElseThrow(), edits)
+            .leavingDaemonSets(state.daemonSets())
+            .forEach(it -> nodes.computeIfAbsent(it, _ -> new ArrayList<>()).add(nodeName(host)));
+      }
+    }
+    return nodes.entrySet().stream()
+        .map(it ->
+            new Note(
+                "DaemonSet %s requires the old labels, and loses its pods on %s"
+                    .formatted(it.getKey(), Many.names(it.getValue()))))
+        .toList();
   }
 
   private static String nodeName(OfHost host) {
@@ -269,6 +301,10 @@ public final class ReconfigurePlan {
 
   private void configMap(Phase phase, Store store) {
     List<Edit> all = found.diff().shared().getOrDefault(store, List.of());
+    if (all.stream().anyMatch(this::isHeldBack)) {
+      notes.add(new Note("ConfigMap " + store.configMap() + " is updated when no host is skipped"));
+      return;
+    }
     List<OfHost> outside =
         found.diff().hosts().stream().filter(it -> !request.scope().covers(it.name())).toList();
     List<Edit> edits =
@@ -306,6 +342,13 @@ public final class ReconfigurePlan {
     }
   }
 
+  /// Whether a host that can't be drained lacks a change of the same component.
+  private boolean isHeldBack(Edit edit) {
+    return found.diff().hosts().stream()
+        .anyMatch(
+            it -> heldBack.containsKey(it.name()) && !it.edits(edit.to().subject()).isEmpty());
+  }
+
   private List<Refusal> refusals() {
     List<Refusal> refusals = new ArrayList<>();
     if (request.scope().only().isEmpty() && !request.scope().rollback()) {
@@ -318,25 +361,13 @@ public final class ReconfigurePlan {
               Many.lines(found.diff().problems()),
               Next.words("fix that file, or select other variables with --only").thenApply()));
     }
-    Map<String, Set<String>> forbidden = new LinkedHashMap<>();
-    for (Step step : steps.all()) {
-      if (step.action() instanceof Reconfigure action && action.store() == Store.HOST) {
-        action
-            .edits()
-            .forEach(edit ->
-                EditRules.forbidden(edit)
-                    .ifPresent(why ->
-                        forbidden
-                            .computeIfAbsent(edit + " is refused: " + why, _ -> new TreeSet<>())
-                            .add(step.host())));
-      }
+    HarmfulEdits harmful = new HarmfulEdits(found, request.scope());
+    refusals.addAll(harmful.onHosts(hosts));
+    if (steps.all().stream()
+        .anyMatch(it ->
+            it.action() instanceof Reconfigure action && action.store() == Store.KUBE_PROXY_MAP)) {
+      harmful.strictArp().ifPresent(refusals::add);
     }
-    Stream.concat(
-            forbidden.entrySet().stream().map(it -> Many.names(it.getValue()) + ": " + it.getKey()),
-            Stream.of(found.rejections())
-                .filter(it -> !it.isEmpty() && forbidden.isEmpty())
-                .map(Many::lines))
-        .forEach(what -> refusals.add(new Refusal(Code.RECONFIGURE, what, Reconfigure.FIX)));
     found.diff().hosts().stream()
         .filter(it -> it.config().unconfirmed())
         .forEach(host -> refusals.add(Reconfigure.unconfirmed(host.name())));
@@ -360,7 +391,8 @@ public final class ReconfigurePlan {
 
   private List<LeftOut> leftOut() {
     Next later = Next.apply().as("when it is back");
-    return Stream.concat(
+    return Stream.of(
+            heldBack.values().stream(),
             found.unread().entrySet().stream()
                 .map(it ->
                     new LeftOut(
@@ -377,6 +409,7 @@ public final class ReconfigurePlan {
                         Code.NODE_NOT_READY,
                         "its node is not Ready, so a change could not be verified",
                         Next.kubegraft("status").then(later))))
+        .flatMap(it -> it)
         .filter(it -> request.scope().covers(it.host()))
         .toList();
   }

@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// A new node starts with its donor's files. Before it takes pods, it gets the kubelet and mirror
-/// settings that the inventory does not give to all nodes alike.
+/// settings that the inventory does not give to all nodes alike. Its labels and taints are recorded
+/// in its ledger, so that `reconfigure` removes them when the inventory does.
 public final class NewNodeSettings {
   private NewNodeSettings() {}
 
@@ -44,13 +45,13 @@ public final class NewNodeSettings {
         HostSpec host = spec.host(step.host()).orElseThrow();
         List<Edit> edits = edits(inventory, host, skipped::add);
 
-        for (Subject subject : List.of(Subject.MIRRORS, Subject.KUBELET)) {
+        for (Subject subject : List.of(Subject.MIRRORS, Subject.KUBELET, Subject.NODE)) {
           List<Edit> own = edits.stream().filter(it -> it.to().subject() == subject).toList();
           if (!own.isEmpty()) {
             Reconfigure action =
                 new Reconfigure(
                     Store.HOST, host.nodeName(), own, Ledger.ROLLBACK, Reconfigure.Mode.NEW_NODE);
-            String id = action.kind() + "/" + host.name();
+            String id = action.kind() + "/" + host.name() + (subject == Subject.NODE ? "/2" : "");
             steps.add(
                 new Step(
                     id,
@@ -58,7 +59,9 @@ public final class NewNodeSettings {
                     host.name(),
                     after,
                     Disruption.none(),
-                    "the inventory does not give all nodes the same values",
+                    subject == Subject.NODE
+                        ? "they are only recorded, so that reconfigure can remove them later"
+                        : "the inventory does not give all nodes the same values",
                     action));
             after = List.of(id);
           }
@@ -85,6 +88,10 @@ public final class NewNodeSettings {
     List<Edit> edits = new ArrayList<>();
     for (DesiredValue value : DesiredValues.of(settings, host)) {
       Edit edit = new Edit(value, Optional.empty(), Optional.empty());
+      if (value.subject() == Subject.NODE) {
+        edits.add(edit);
+        continue;
+      }
       // The join sets the provider ID, which can't change afterwards.
       if (host.settings().containsKey(value.variable()) && !value.key().equals("providerID")) {
         EditRules.forbidden(edit)

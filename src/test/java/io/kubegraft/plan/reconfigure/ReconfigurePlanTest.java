@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubegraft.cluster.host.HostConfig;
+import io.kubegraft.cluster.node.Node;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.inventory.InventoryException;
@@ -13,13 +16,18 @@ import io.kubegraft.layout.Blueprints;
 import io.kubegraft.operation.reconfigure.ReconfigureCluster;
 import io.kubegraft.plan.Clusters;
 import io.kubegraft.plan.Plan;
+import io.kubegraft.plan.grow.Planner;
+import io.kubegraft.plan.role.Scope;
+import io.kubegraft.plan.settings.NewNodeSettings;
 import io.kubegraft.plan.settings.SettingsScope;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
+import io.kubegraft.settings.KubeletConfigz;
 import io.kubegraft.settings.Subject;
+import io.kubegraft.settings.Values;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +89,8 @@ class ReconfigurePlanTest {
           kube_apiserver_enable_admission_plugins: [B] | kubeadm-config | value: NodeRestriction,B | kube-apiserver kube-controller-manager
           kube_oidc_auth: true, kube_oidc_groups_prefix: 'oidc:' | apiserver.yaml | '--oidc-groups-prefix=oidc:' | kube-apiserver kube-controller-manager
           kubernetes_audit: true | apiserver.yaml | hostPath: path: /var/log/kubernetes/audit | kube-apiserver kube-controller-manager
+          kubernetes_audit: true, audit_log_path: /var/log/a.json | apiserver.yaml | mountPath: /var/log name: audit-logs | kube-apiserver kube-controller-manager
+          kubernetes_audit: true, audit_log_path: '-' | apiserver.yaml | --audit-log-path=- | kube-apiserver kube-controller-manager
           kubernetes_audit: true, audit_policy_custom_rules: '- level: Request' | policy.yaml | rules: - level: Request | kube-apiserver kube-controller-manager
           apiserver_extra_volumes: [{name: a, hostPath: /a, mountPath: /b}] | kubeadm-config | mountPath: /b name: a readOnly: true hostPath: /a | kube-apiserver kube-controller-manager
           supplementary_addresses_in_ssl_keys: [api.test] | kubeadm-config | certSANs: - api.test | ``
@@ -133,6 +143,9 @@ class ReconfigurePlanTest {
           additional_sysctl: [{name: kernel.panic, value: 60}] | kubelet requires
           etcd_extra_vars: {ETCD_DATA_DIR: /data} | identity or data
           additional_sysctl: [{name: vm.swapiness, value: 1}] | no such parameter
+          kubernetes_audit: true, audit_log_path: /etc/kubernetes/ssl/audit.log | no writable volume
+          kubernetes_audit: true, apiserver_extra_volumes: [{name: a, hostPath: /a, mountPath: /var/log/audit}] | no writable volume
+          kube_kubeadm_apiserver_extra_args: {audit-log-path: /var/log/a.log} | no writable volume
           """)
   void whatCanNotChangeIsRefusedWithTheReason(String variables, String reason) {
     cluster.daemonSets.add(Clusters.daemonSet("calico-node", "calico/node:v3"));
@@ -158,6 +171,224 @@ class ReconfigurePlanTest {
             plan(variable, new SettingsScope(Optional.empty(), Set.of(Setting.NODE_LABELS), false))
                 .nothingToDo())
         .isTrue();
+  }
+
+  private static String refusals(Plan plan) {
+    return plan.refusals().stream().map(Refusal::what).collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void theAuditLogsVolumeFollowsItsPath() {
+    apply(plan("kubernetes_audit: true"));
+    apply(plan("kubernetes_audit: true, audit_log_path: /data/a.log"));
+    assertThat(List.of(files.text(FIRST, "apiserver.yaml"), files.text(FIRST, "kubeadm-config")))
+        .allSatisfy(it ->
+            assertThat(it).contains("mountPath: /data ").doesNotContain("mountPath: /var/log"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --v=2 | vault | https://issuer
+          --v=2 | vault,https://issuer | ''
+          --api-audiences=vault,https://issuer | vault | https://issuer
+          --api-audiences=api | https://issuer | api
+          --api-audiences=api | vault,api | ''
+          """)
+  void existingTokensKeepTheirAudience(String flag, String audiences, String missing) {
+    editByHand(
+        FIRST,
+        Subject.API_SERVER.manifest(),
+        "--v=2",
+        flag + "\n    - --service-account-issuer=https://issuer");
+    String refused =
+        refusals(plan("kube_kubeadm_apiserver_extra_args: {api-audiences: '" + audiences + "'}"));
+    assertThat(refused.replaceFirst(".*; keep (.*) in api-audiences", "$1")).isEqualTo(missing);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          `` | {"tlsCertFile": "/var/lib/kubelet/pki/kubelet.crt"} | true
+          `` | {"serverTLSBootstrap": true} | false
+          `` | {"tlsCertFile": "/etc/ours.crt"} | false
+          `` | `` | false
+          serverTLSBootstrap: true | {} | false
+          """)
+  void kubeletsAreNotVerifiedWhileOneIsSelfSigned(String wanted, String live, boolean refused) {
+    Inventory inventory =
+        Blueprints.read(
+            ini,
+            "kube_kubeadm_apiserver_extra_args: {kubelet-certificate-authority: /ca.crt}, kubelet_config_extra_args: {%s}"
+                .formatted(wanted));
+    ReconfigureFindings found =
+        files.survey(
+            SimulatedSettings.operation(inventory, SettingsScope.ALL),
+            ClusterSpec.of(inventory),
+            cluster.state());
+    Optional<String> rejection =
+        KubeletCertificates.rejection(
+            found.state().nodes(),
+            found.diff().hosts(),
+            node ->
+                Optional.of(node.equals("k8s-node5") ? live : "{\"serverTLSBootstrap\": true}")
+                    .filter(it -> !it.isEmpty())
+                    .map(it -> new KubeletConfigz(Values.parse(it))));
+    assertThat(rejection.filter(it -> it.contains("k8s-node5")).isPresent()).isEqualTo(refused);
+  }
+
+  @Test
+  void strictArpIsTurnedOffInIpvsModeOnlyOnRequest() {
+    String off = "kube_proxy_strict_arp: false";
+    files.maps = files.maps.with(Map.of("kube-proxy", "mode: ipvs\nipvs: {strictARP: true}\n"));
+    assertThat(refusals(plan(off))).contains("turn off kube-proxy's strictARP");
+    apply(
+        plan(
+            off,
+            new SettingsScope(Optional.empty(), Set.of(Setting.KUBE_PROXY_STRICT_ARP), false)));
+    assertThat(files.text(FIRST, "kube-proxy")).contains("strictARP: false");
+    apply(plan("kube_proxy_strict_arp: true"));
+    apply(plan("", ROLLBACK));
+    files.maps = files.maps.with(Map.of("kube-proxy", "mode: iptables\nipvs: {strictARP: true}\n"));
+    apply(plan(off));
+  }
+
+  @Test
+  void nothingRestartsOnlyToGetItsDefault() {
+    files.maps = files.maps.with(Map.of("kube-proxy", "metricsBindAddress: ''\n"));
+    String defaults =
+        """
+        event_ttl_duration: 1h0m0s, kube_apiserver_node_port_range: 30000-32767, etcd_quota_backend_bytes: 2147483648,
+        kubelet_cpu_manager_policy: none, kubelet_logfiles_max_size: 10Mi, kube_proxy_strict_arp: false,
+        kube_proxy_metrics_bind_address: '127.0.0.1:10249'
+        """;
+    assertThat(plan(defaults).nothingToDo()).isTrue();
+    apply(plan("event_ttl_duration: 2h"));
+    assertThat(words(plan(defaults))).contains("--event-ttl: 2h -> 1h0m0s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"254,flannel,false", "255,flannel,true", "255,calico-node,false"})
+  void aNodeHasAnAddressForEachPod(int maxPods, String network, boolean refused) {
+    cluster.daemonSets.add(Clusters.daemonSet(network, "image"));
+    cluster.nodes.computeIfPresent(
+        "k8s-node4",
+        (name, it) ->
+            new Node(
+                name,
+                it.addresses(),
+                it.internalIp(),
+                it.ready(),
+                false,
+                it.labels(),
+                it.taints(),
+                "",
+                "",
+                "",
+                "",
+                "",
+                "",
+                "",
+                it.created(),
+                List.of("fd00::/120", "10.233.65.0/24")));
+    assertThat(refusals(plan("kubelet_max_pods: " + maxPods)).contains("only 254 addresses"))
+        .isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          `` | cpuManagerPolicy: static | true
+          cpuManagerPolicy: static | cpuManagerPolicy: none | true
+          `` | topologyManagerPolicy: single-numa-node | true
+          `` | topologyManagerPolicy: best-effort | false
+          """)
+  void aNodeIsDrainedForAPolicyThatMayRejectItsPods(String before, String after, boolean drained) {
+    apply(plan("kubelet_config_extra_args: {" + before + "}"));
+    assertThat(
+            plan("kubelet_config_extra_args: {" + after + "}").steps().stream()
+                .anyMatch(Step::drains))
+        .isEqualTo(drained);
+  }
+
+  @Test
+  void removingAPolicyThatIsTheDefaultDrainsNothing() {
+    apply(plan("kubelet_cpu_manager_policy: static"));
+    apply(plan("kubelet_cpu_manager_policy: none"));
+    assertThat(plan("").steps()).isNotEmpty().noneMatch(Step::drains);
+  }
+
+  @Test
+  void aHostWhosePodsMayNotBeEvictedIsSkippedAndPostponesTheConfigMap() {
+    files.pods.add(
+        new PodInfo(
+            "shop",
+            "cache",
+            "1",
+            "k8s-node5",
+            Optional.of(new PodInfo.Owner("StatefulSet", "cache")),
+            false,
+            false,
+            List.of(),
+            List.of("tmp"),
+            Resources.NONE,
+            Set.of(),
+            Map.of(),
+            Set.of()));
+    Plan plan = plan("kubelet_cpu_manager_policy: static");
+    assertThat(plan.leftOut())
+        .singleElement()
+        .satisfies(it -> assertThat(it.what()).contains("shop/cache", "--delete-emptydir-data"));
+    assertThat(plan.changed()).containsExactlyInAnyOrder(FIRST, "k8s-node4");
+    assertThat(words(plan)).doesNotContain("ConfigMap");
+    assertThat(plan("kubelet_max_pods: 50").leftOut()).isEmpty();
+  }
+
+  @Test
+  void aDaemonSetThatLosesItsPodsToALabelIsNamed() {
+    cluster.node("k8s-node4", 14, Map.of("kubernetes.io/os", "linux"), List.of());
+    assertThat(plan("node_labels: {rack: a}").notes()).isEmpty();
+    assertThat(plan("node_labels: {kubernetes.io/os: other}").notes())
+        .extracting(Note::text)
+        .containsExactly(
+            "DaemonSet kube-system/kube-proxy requires the old labels, and loses its pods on k8s-node4");
+  }
+
+  @Test
+  void aNewerNodeDoesNotInheritTheRecordOfLabelsAndTaints() {
+    Map<String, String> labels = Map.of("ingress", "true");
+    List<String> taints = List.of("dedicated=db:NoSchedule");
+    files.time = -100;
+    apply(
+        plan(
+            "node_labels: {ingress: 'true'}, node_taints: ['dedicated=db:NoSchedule']",
+            new SettingsScope(Optional.of(Set.of("k8s-node4")), Set.of(), false)));
+    cluster.node("k8s-node4", 14, labels, taints).node("k8s-node5", 15, labels, taints);
+    assertThat(plan("").changed()).containsExactly("k8s-node4");
+  }
+
+  @Test
+  void theLabelsOfAJoinAreRemovedWithTheirVariable() {
+    ini += "k8s-node6 ip=10.200.70.16\n";
+    cluster.read().seen("k8s-node6", 16);
+    Inventory inventory = Blueprints.read(ini, "node_labels: {disk: ssd}");
+    ClusterSpec spec = ClusterSpec.of(inventory);
+    apply(
+        NewNodeSettings.addTo(
+            Planner.plan(spec, cluster.state(), cluster.models(), Scope.everything()),
+            spec,
+            inventory));
+    cluster.node("k8s-node6", 16, Map.of("disk", "ssd", "rack", "a"), List.of());
+    assertThat(words(plan("")))
+        .isEqualTo("reconfigure labels and taints: label disk: ssd -> (unset) (node_labels)");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.kubegraft.plan.reconfigure;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.host.HostConfig;
 import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.inventory.Inventory;
 import io.kubegraft.operation.reconfigure.ReconfigureCluster;
@@ -14,6 +15,7 @@ import io.kubegraft.plan.step.Reconfigure;
 import io.kubegraft.settings.ConfigFiles;
 import io.kubegraft.settings.Ledger;
 import io.kubegraft.settings.Subject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ public final class SimulatedSettings {
                       Collectors.toMap(Subject::manifest, it -> POD.replace("NAME", it.title()))));
 
   final Map<String, HostConfig> hosts = new HashMap<>();
+  final List<PodInfo> pods = new ArrayList<>();
   HostConfig maps =
       HostConfig.EMPTY.with(
           Map.of(
@@ -98,15 +101,15 @@ public final class SimulatedSettings {
         Set.of(),
         Map.of(),
         List.of(),
-        new Occupancy(List.of(), Map.of(), List.of()));
+        new Occupancy(pods, Map.of(), List.of()));
   }
 
-  /// A host's change is whole or absent, because of its rollback timer.
+  /// A host's change is whole or absent, because of its rollback timer. The Node is left alone.
   public void apply(String host, Reconfigure action) {
     HostConfig before = action.store().isConfigMap() ? maps : of(host);
     HostConfig after =
         new ConfigFiles(action.store(), before)
-            .with(action.values())
+            .with(action.values().stream().filter(it -> it.subject() != Subject.NODE).toList())
             .config()
             .with(
                 Map.of(
