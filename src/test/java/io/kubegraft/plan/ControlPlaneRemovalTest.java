@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.controlplane.Derived.OnHost;
 import io.kubegraft.cluster.etcd.EtcdMember;
+import io.kubegraft.cluster.node.DaemonSet;
 import io.kubegraft.cluster.rolling.Occupancy;
+import io.kubegraft.cluster.rolling.PodInfo;
 import io.kubegraft.cluster.value.Health;
+import io.kubegraft.cluster.value.Resources;
 import io.kubegraft.inventory.ClusterSpec;
 import io.kubegraft.plan.host.Sample;
 import io.kubegraft.plan.remove.Removal;
 import io.kubegraft.plan.role.HostReferences;
 import io.kubegraft.plan.role.RemovalRequest;
+import io.kubegraft.plan.role.RoleChange;
 import io.kubegraft.plan.step.ControlPlaneAction;
 import io.kubegraft.plan.step.ControlPlaneAction.ClusterInfo;
 import io.kubegraft.plan.step.ControlPlaneAction.KubeadmConfig;
@@ -19,6 +23,7 @@ import io.kubegraft.plan.step.ControlPlaneAction.UpdateApiServer;
 import io.kubegraft.plan.step.ControlPlaneAction.UpdateProxy;
 import io.kubegraft.plan.step.Eviction;
 import io.kubegraft.plan.step.LeftOut;
+import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
@@ -27,11 +32,13 @@ import io.kubegraft.view.Golden;
 import io.kubegraft.view.plan.PlanText;
 import io.kubegraft.view.text.Look;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Control planes and members of etcd leave: a cluster of three and three, which Kubespray made, so
@@ -42,6 +49,7 @@ class ControlPlaneRemovalTest {
   private final Clusters cluster = new Clusters().read();
   private final ClusterSpec spec = Specs.example("4-add-etcd.ini");
   private final Map<String, OnHost> hosts = new HashMap<>();
+  private final List<PodInfo> pods = new ArrayList<>();
   private String clusterInfo = "https://10.200.70.11:6443";
   private String kubeProxy = "https://127.0.0.1:6443";
   private List<String> behindEndpoint = List.of();
@@ -500,6 +508,56 @@ class ControlPlaneRemovalTest {
         .doesNotContain("etcd-env", "apiserver");
   }
 
+  @Test
+  void aDemotionIsRefusedWhileAPodRequiresAControlPlane() {
+    assertThat(demote(false).refusals()).isEmpty();
+    List<DaemonSet.Term> affinity =
+        List.of(
+            new DaemonSet.Term(
+                List.of(
+                    new DaemonSet.Expression(Clusters.CONTROL_PLANE_LABEL, "Exists", List.of()))));
+    pods.add(
+        new PodInfo(
+            "shop",
+            "operator",
+            "1",
+            "k8s-node3",
+            Optional.empty(),
+            false,
+            false,
+            List.of(),
+            List.of(),
+            Resources.NONE,
+            Set.of(),
+            Map.of(),
+            Set.of(),
+            affinity));
+    cluster.daemonSets.add(
+        new DaemonSet("shop", "agent", Map.of(), affinity, List.of(), Set.of(), Set.of(), 3));
+
+    assertThat(demote(false).refusals())
+        .singleElement()
+        .satisfies(it -> assertThat(it.what()).contains("k8s-node3", "shop/operator"));
+    assertThat(demote(true).notes())
+        .extracting(Note::text)
+        .anyMatch(it -> it.contains("shop/operator"))
+        .anyMatch(it -> it.contains("DaemonSet shop/agent"));
+
+    cluster.node(
+        "k8s-node3", 13, Map.of(Clusters.CONTROL_PLANE_LABEL, "", RoleChange.LABEL, ""), List.of());
+    assertThat(demote(false).steps()).as("an interrupted demotion resumes").isNotEmpty();
+  }
+
+  private Plan demote(boolean acceptReferences) {
+    return plan(
+        new RemovalRequest(
+            List.of("k8s-node3"),
+            RemovalRequest.Part.CONTROL_PLANE,
+            new Eviction(false, false, 300),
+            new RemovalRequest.Accepted(false, true, false, acceptReferences),
+            false));
+  }
+
   private Plan plan(boolean even, String... names) {
     return plan(leavers(even, false, names));
   }
@@ -527,7 +585,7 @@ class ControlPlaneRemovalTest {
     return Removal.plan(
         spec,
         cluster.state(),
-        new Occupancy(List.of(), Map.of(), List.of()),
+        new Occupancy(pods, Map.of(), List.of()),
         new HostReferences(
             Optional.of(clusterInfo), Optional.of(kubeProxy), staying, behindEndpoint),
         leavers);

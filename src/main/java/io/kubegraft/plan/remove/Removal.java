@@ -152,6 +152,9 @@ public final class Removal {
       workloads.refusal().ifPresent(refusals::add);
       Demotion demotion = new Demotion(beforeAndAfter, images);
       demotion.refusal(fronts).ifPresent(refusals::add);
+      ControlPlanePods pods =
+          new ControlPlanePods(beforeAndAfter, occupancy, leavers.accepted().references());
+      refusals.addAll(pods.refusals());
       endpoint.refusal().filter(_ -> !leavers.accepted().references()).ifPresent(refusals::add);
       if (!refusals.isEmpty()) {
         return refused(refusals, leftOut);
@@ -160,6 +163,7 @@ public final class Removal {
       List<Note> notes =
           new ArrayList<>(
               Stream.concat(endpoint.note().stream(), workloads.note().stream()).toList());
+      notes.addAll(pods.notes());
       notes.addAll(new RemovalNotes(beforeAndAfter, leavers).all(nodes, servers, count, fronts));
       return new Plan(steps, List.of(), leftOut, notes, opens(steps));
     }
