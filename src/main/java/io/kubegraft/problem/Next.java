@@ -10,6 +10,12 @@ public record Next(List<Hint> hints) {
   /// proxy does not reach the members. Go releases differ in which spelling they prefer.
   public static final String NO_PROXY = "no_proxy=* NO_PROXY=*";
 
+  /// A command that exports a member's name, URLs and certificate paths. Its environment file is
+  /// systemd's, and a shell would run parts of its other values.
+  public static String exportEtcdVariables(String file) {
+    return "export $(grep -E \"^ETCD_[A-Z_]*(NAME|URLS|FILE)=\" " + file + " | xargs)";
+  }
+
   private static final Next NONE = new Next(List.of());
   private static final String GOES_ON = "resumes from the current state";
 

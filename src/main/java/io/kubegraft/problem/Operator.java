@@ -155,9 +155,9 @@ public record Operator(
           case Hint.Etcdctl(String host, String arguments, _) ->
               ssh(
                   host,
-                  "set -a; . /etc/etcd.env; "
+                  "export ETCDCTL_API=3 $(grep ^ETCDCTL_ /etc/etcd.env | xargs); "
                       + Next.NO_PROXY
-                      + " ETCDCTL_API=3 etcdctl "
+                      + " etcdctl "
                       + arguments);
           case Hint.Edit(String file, String change, _) -> "edit " + file + ": " + change;
           case Hint.Words(String text) -> text;

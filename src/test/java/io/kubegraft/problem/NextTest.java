@@ -98,8 +98,9 @@ class NextTest {
   void etcdctlBringsItsCertificatesAndItsApi() {
     assertThat(Next.etcdctl("k8s-node6", "member list").inWords(OPERATOR))
         .isEqualTo(
-            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"PATH=\\$PATH:/usr/local/bin; set -a;"
-                + " . /etc/etcd.env; no_proxy=* NO_PROXY=* ETCDCTL_API=3 etcdctl member list\"'");
+            "ssh -p 2222 operator@k8s-node6 'sudo sh -c \"PATH=\\$PATH:/usr/local/bin; export"
+                + " ETCDCTL_API=3 \\$(grep ^ETCDCTL_ /etc/etcd.env | xargs); no_proxy=* NO_PROXY=*"
+                + " etcdctl member list\"'");
   }
 
   @Test

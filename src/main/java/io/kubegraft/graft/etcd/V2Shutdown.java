@@ -21,8 +21,8 @@ public final class V2Shutdown implements Work {
 
   /// Without --no-sync it asks any member, and the others may not serve that API.
   private static final String ETCDCTL =
-      ". %s; %s ETCDCTL_API=2 etcdctl --no-sync --endpoints $ETCD_ADVERTISE_CLIENT_URLS"
-              .formatted(EtcdEnv.PATH, Next.NO_PROXY)
+      "%s; %s ETCDCTL_API=2 etcdctl --no-sync --endpoints $ETCD_ADVERTISE_CLIENT_URLS"
+              .formatted(Next.exportEtcdVariables(EtcdEnv.PATH), Next.NO_PROXY)
           + " --ca-file $ETCD_TRUSTED_CA_FILE --cert-file $ETCD_CERT_FILE --key-file $ETCD_KEY_FILE";
 
   private final Host host;

@@ -20,7 +20,7 @@ public final class CorruptionProbe {
             .then(
                 """
                 [ -r /etc/etcd.env ] || etcd_is_pod || exit 0
-                eval "$(etcd_settings)"
+                export_etcd_variables "$(etcd_settings)"
                 echo member
                 etcd_corruption "${ETCD_DATA_DIR:?}"
                 """);

@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 public final class RemovalCheck {
   /// With its own keys, through itself: etcd has no objection as long as the others have a quorum.
   private static final String REMOVE_EVENTS_MEMBER =
-      ". "
-          + HostFacts.EVENTS_ETCD
+      Next.exportEtcdVariables(HostFacts.EVENTS_ETCD)
           + "; export ETCDCTL_API=3; e=\"etcdctl --endpoints=${ETCD_LISTEN_CLIENT_URLS##*,}"
           + " --cacert=$ETCD_TRUSTED_CA_FILE --cert=$ETCD_CERT_FILE --key=$ETCD_KEY_FILE\";"
           + " $e member remove $($e member list | grep \", $ETCD_NAME,\" | cut -d, -f1)";

@@ -32,8 +32,8 @@ for name in ssh sshd containerd crio kubelet etcd etcd-events keepalived haproxy
 done
 
 if [ -e /etc/etcd-events.env ] && systemctl is-enabled --quiet etcd-events.service; then
-  # shellcheck disable=SC1091
-  (. /etc/etcd-events.env && ETCDCTL_API=3 etcdctl --cacert "${ETCD_TRUSTED_CA_FILE:?}" --cert "${ETCD_CERT_FILE:?}" \
+  (export_etcd_variables "$(env_file /etc/etcd-events.env)" &&
+    ETCDCTL_API=3 etcdctl --cacert "${ETCD_TRUSTED_CA_FILE:?}" --cert "${ETCD_CERT_FILE:?}" \
     --key "${ETCD_KEY_FILE:?}" --endpoints "${ETCD_ADVERTISE_CLIENT_URLS:?}" endpoint health --cluster) >/dev/null 2>&1 ||
     fact obstacle "not all members of the etcd for events are healthy" "systemctl status etcd-events --no-pager"
 fi

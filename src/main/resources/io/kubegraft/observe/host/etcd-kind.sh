@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # How etcd runs here: as a service with its settings in /etc/etcd.env, or in the pod that kubeadm makes, with the same
 # settings as flags. A recovery keeps that pod's manifest elsewhere while etcd must not run.
+. ./env-file.sh
 . ./processes.sh
 . ./runtime-kind.sh
 etcd_pod=/etc/kubernetes/manifests/etcd.yaml
@@ -10,10 +11,11 @@ etcd_copied=/var/lib/kubegraft/etcd-programs
 etcd_mounted=
 etcd_is_pod() { [ ! -r /etc/etcd.env ] && { [ -r "$etcd_pod" ] || [ -r "$etcd_kept" ]; }; }
 etcd_manifest() { if [ -r "$etcd_pod" ]; then cat "$etcd_pod"; else cat "$etcd_kept"; fi; }
+# Prints NAME=VALUE lines. The values are not quoted.
 etcd_settings() {
-  etcd_is_pod || { cat /etc/etcd.env; return; }
+  etcd_is_pod || { env_file /etc/etcd.env; return; }
   etcd_manifest | sed -n 's/^ *- *["'\'']\{0,1\}--\([a-z-]*\)=\([^"'\'']*\)["'\'']\{0,1\} *$/\1 \2/p' |
-    while read -r flag value; do echo "ETCD_$(echo "$flag" | tr 'a-z-' 'A-Z_')='$value'"; done
+    while read -r flag value; do printf 'ETCD_%s=%s\n' "$(echo "$flag" | tr 'a-z-' 'A-Z_')" "$value"; done
 }
 etcd_image() { etcd_manifest | sed -n 's/^[ -]*image: *["'\'']\{0,1\}\([^ "'\'']*\).*/\1/p' | head -n 1; }
 etcd_is_copied() { [ "$(cat "$etcd_copied/image" 2>/dev/null)" = "$(etcd_image)" ] && [ -x "$etcd_copied/etcd" ]; }
@@ -47,8 +49,8 @@ etcd_tool() {
 # Exports its settings, and what etcdctl needs to ask it.
 # shellcheck disable=SC2034
 etcd_client() {
+  export_etcd_variables "$(etcd_settings)"
   set -a
-  eval "$(etcd_settings)"
   : "${ETCDCTL_CACERT:=$ETCD_TRUSTED_CA_FILE}" "${ETCDCTL_CERT:=$ETCD_CERT_FILE}" "${ETCDCTL_KEY:=$ETCD_KEY_FILE}"
   ETCDCTL_API=3
   ETCDCTL_ENDPOINTS=${ETCD_ADVERTISE_CLIENT_URLS%%,*}

@@ -5,9 +5,9 @@ fact() { echo "$1 $2"; }
 env=/etc/etcd.env
 unit=etcd.service
 if [ ! -r "$env" ]; then fact missing "$env"; echo end; exit 0; fi
-# systemd takes quotes off a value; so does this.
+. ./env-file.sh
 value() {
-  sed -n "s/^$1=//p" "$env" | tail -n 1 | sed -e 's/^"\(.*\)"$/\1/' -e "s/^'\(.*\)'\$/\1/"
+  env_file "$env" | sed -n "s/^$1=//p" | tail -n 1
 }
 path=$(systemctl show -p FragmentPath "$unit" 2>/dev/null | sed 's/^[^=]*=//')
 if [ -z "$path" ] || [ ! -r "$path" ]; then fact missing "$unit"; echo end; exit 0; fi
