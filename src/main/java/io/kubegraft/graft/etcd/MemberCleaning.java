@@ -7,6 +7,7 @@ import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.call.EtcdCallException;
 import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.observe.host.TiesProbe;
 import io.kubegraft.plan.step.RemovalAction;
@@ -146,10 +147,15 @@ public final class MemberCleaning implements Work {
         .timeout(
             () -> {
               EtcdState state = etcd.state();
-              members.set(state.members());
-              return state.members().isEmpty() || !state.hasQuorum()
-                  ? Optional.of("etcd is " + state.health().inWords())
-                  : Optional.empty();
+              if (!state.hasQuorum()) {
+                return Optional.of("etcd is " + state.health().inWords());
+              }
+              try {
+                members.set(etcd.confirmedMembers(state));
+                return Optional.empty();
+              } catch (EtcdCallException e) {
+                return Optional.of("no majority confirms the member list: " + e.getMessage());
+              }
             },
             Next.apply())
         .or(() ->

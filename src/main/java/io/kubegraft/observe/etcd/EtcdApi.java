@@ -275,6 +275,17 @@ public final class EtcdApi implements AutoCloseable {
     return texts.stream().sorted().toList();
   }
 
+  /// The current member list. A linearizable read succeeds only once a majority has confirmed the
+  /// leader, and it has applied every committed change, so the list that it returns afterwards is
+  /// not stale. Unlike {@link #CONFIRMED}, this also works with etcd 3.4.
+  ///
+  /// @throws EtcdCallException if there is no leader, or no majority confirms it
+  public List<EtcdMember> confirmedMembers(EtcdState judged) {
+    String leader = leader(judged);
+    call(leader, "/v3/kv/range", JSON.createObjectNode().put("key", new byte[] {0}).toString());
+    return EtcdAnswers.members(call(leader, LIST, "{}"));
+  }
+
   /// What each voter that answers has on its list; they may differ for a moment after a change.
   public Map<String, List<EtcdMember>> listsOf(List<EtcdMember> asked) {
     Map<String, List<EtcdMember>> lists = new LinkedHashMap<>();
