@@ -52,8 +52,8 @@ public final class BackupTaking implements Work {
 
   private static final int MOST_SETTINGS = 32 << 20;
 
-  /// tar fails if a listed file changes or disappears, as a CNI agent's temporary files do. A retry
-  /// lists the files again, whereas ignoring tar's errors could omit a key.
+  /// find or tar fails if a file changes or disappears, as a CNI agent's temporary files do. A
+  /// retry lists the files again, whereas ignoring their errors could omit a key.
   private static final int SETTINGS_ATTEMPTS = 3;
 
   private final Fleet fleet;
@@ -63,7 +63,7 @@ public final class BackupTaking implements Work {
   private final Instant begin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private final BackupFolder folder;
   private final Path file;
-  private final List<String> tooLarge = new CopyOnWriteArrayList<>();
+  private final List<String> skipped = new CopyOnWriteArrayList<>();
 
   public BackupTaking(Fleet fleet, Host host, BackupAction.Take action, BackupKey key) {
     this.fleet = fleet;
@@ -97,12 +97,12 @@ public final class BackupTaking implements Work {
     }
     return made
         + action.keep().map(this::keep).orElse("")
-        + (tooLarge.isEmpty()
+        + (skipped.isEmpty()
             ? ""
             : "."
                 + Step.NOTE
-                + "files larger than 4 MiB are not included: "
-                + Many.names(tooLarge));
+                + "files larger than 4 MiB, or with a backslash in their name, are not included: "
+                + Many.names(skipped));
   }
 
   private String write(ExecutorService threads, Progress progress) throws IOException {
@@ -204,9 +204,9 @@ public final class BackupTaking implements Work {
     output
         .stderr()
         .lines()
-        .filter(line -> line.startsWith("large "))
+        .filter(line -> line.startsWith("skipped "))
         .forEach(line ->
-            tooLarge.add(from.name() + ":" + Reported.line(line.substring("large ".length()))));
+            skipped.add(from.name() + ":" + Reported.line(line.substring("skipped ".length()))));
     return archive.toByteArray();
   }
 
