@@ -228,6 +228,39 @@ class EtcdCareTest {
     assertThat(MemberDataProbe.read(host).orElseThrow().restore()).isEmpty();
   }
 
+  /// With etcd before 3.5.10, this tests `mark_compacted`. Every byte of the new revision differs.
+  @Test
+  void aRestoredMemberResumesAtTheBumpedRevisionAndRejectsOlderOnes() throws Exception {
+    long bump = 0x01_82_03_F4_05_06_07_08L;
+    hosts.etcdctl(1, "put /registry/namespaces/shop closed");
+    hosts.etcdctl(1, "compact --physical 2");
+    Path file = backUp("20260101T000000Z");
+    BackupContents backup = BackupReader.inspect(file, KEY);
+    long revision = backup.manifest().revision();
+    var mark =
+        new MemberData.RestoreMark(
+            backup.manifest().id(),
+            "t1",
+            List.of("etcd1=" + hosts.peerUrl(1)),
+            revision,
+            "",
+            MemberData.Stage.STAGED);
+    MemberRestore restore = new MemberRestore(host);
+
+    restore.send(
+        new BackupAction.Send(file.toString(), mark.backup(), backup.snapshotBytes()), KEY, SILENT);
+    restore.stage(new BackupAction.Stage(mark, bump, List.of()), SILENT);
+    restore.swap(new BackupAction.Swap("t1"));
+    restore.start();
+    restore.settle(new BackupAction.Settle(1, revision, List.of()), SILENT);
+
+    assertThat(new OwnEtcd(host).standing().revision()).isEqualTo(revision + bump);
+    assertThat(hosts.etcdctl(1, "get /registry/namespaces/shop --print-value-only"))
+        .isEqualTo("closed\n");
+    assertThatThrownBy(() -> hosts.etcdctl(1, "get /registry/namespaces/shop --rev " + revision))
+        .hasMessageContaining("required revision has been compacted");
+  }
+
   @Test
   void aSnapshotWithOtherDataThanTheLiveStoreDoesNotCountAndDeletesNothing() throws Exception {
     Path good = backUp("20260101T000000Z");
