@@ -36,6 +36,11 @@ public final class DonorFiles {
         .at(donor, extras);
   }
 
+  /// Makes the next caller list the donor's files again, unless another one already has.
+  public void discard(Host donor, List<String> extras, NodeModel outdated) {
+    looks.computeIfAbsent(new Question(donor.name(), extras), _ -> new Look()).discard(outdated);
+  }
+
   private record Question(String donor, List<String> extras) {}
 
   /// One at a time: whoever comes meanwhile waits for the same answer.
@@ -48,6 +53,10 @@ public final class DonorFiles {
 
     Look(NodeModel model) {
       found = Optional.of(model);
+    }
+
+    synchronized void discard(NodeModel outdated) {
+      found = found.filter(model -> !model.equals(outdated));
     }
 
     synchronized NodeModel at(Host donor, List<String> extras) {

@@ -55,6 +55,7 @@ public final class NodeFiles implements Work {
   static final String PROGRAMS = "binaries of ";
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final int LISTING_ATTEMPTS = 3;
 
   private final ProgramStream stream;
   private final DonorFiles donors;
@@ -102,9 +103,33 @@ public final class NodeFiles implements Work {
     return files;
   }
 
+  /// The donor's listing is up to a minute old, so it is read again if a file no longer matches it.
   @Override
   public boolean check() {
-    NodeModel all = donors.of(donor, action.extras());
+    for (int attempt = 1; ; attempt++) {
+      NodeModel listing = donors.of(donor, action.extras());
+      try {
+        return check(listing);
+      } catch (OutdatedListingException e) {
+        donors.discard(donor, action.extras(), listing);
+        if (attempt == LISTING_ATTEMPTS) {
+          throw changedOnDonor(e.path);
+        }
+      }
+    }
+  }
+
+  private StepException changedOnDonor(String path) {
+    return new StepException(
+        Code.COPY_FAILED,
+        "%s: %s changed while it was copied to %s, or can't be read"
+            .formatted(donor.name(), path, newcomer.name()),
+        Next.on(donor.name(), "ls -l " + Shell.word(path))
+            .as("wait until nothing writes to it")
+            .thenApply());
+  }
+
+  private boolean check(NodeModel all) {
     all.extras(action.extras())
         .forEach((path, extra) ->
             extra
@@ -271,7 +296,7 @@ public final class NodeFiles implements Work {
   @Override
   public void verify(Progress progress) {
 
-    stream.verify(need.programs());
+    verifyPrograms();
     List<String> notTrusted = notTrusted();
     if (!notTrusted.isEmpty()) {
       throw new StepException(
@@ -289,6 +314,23 @@ public final class NodeFiles implements Work {
                 .formatted(newcomer.name(), text.getKey()),
             Next.on(newcomer.name(), "ls -l " + Shell.word(text.getKey())).thenApply());
       }
+    }
+  }
+
+  /// A binary of another size than listed points to the newcomer's disk only if the donor's own is
+  /// unchanged.
+  private void verifyPrograms() {
+    try {
+      stream.verify(need.programs());
+    } catch (StepException e) {
+      PresentFiles now =
+          PresentFiles.behindLinks(donor, need.programs().stream().map(ModelFile::path).toList());
+      for (ModelFile program : need.programs()) {
+        if (now.size(program.path()) != program.size()) {
+          throw changedOnDonor(program.path());
+        }
+      }
+      throw e;
     }
   }
 
@@ -319,11 +361,7 @@ public final class NodeFiles implements Work {
       String path = file.path();
       byte[] bytes = Base64.getDecoder().decode(contents.get(i));
       if (bytes.length != file.size()) {
-        throw new StepException(
-            Code.COPY_FAILED,
-            "%s: %s has %d bytes, but only %d could be read"
-                .formatted(donor.name(), path, file.size(), bytes.length),
-            Next.on(donor.name(), "ls -l " + Shell.word(path)).thenApply());
+        throw new OutdatedListingException(path);
       }
       Optional<String> read =
           Texts.decode(bytes).map(text -> MachineFlags.without(text, action.labels().keySet()));
@@ -446,6 +484,18 @@ public final class NodeFiles implements Work {
 
   private static String sha256(String text) {
     return Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// A file of the donor does not have the size that it was listed with.
+  private static final class OutdatedListingException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final String path;
+
+    OutdatedListingException(String path) {
+      super(path);
+      this.path = path;
+    }
   }
 
   private record Need(

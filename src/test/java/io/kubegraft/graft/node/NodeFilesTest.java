@@ -37,6 +37,7 @@ class NodeFilesTest {
   @TempDir private Path root;
   private RootedHost donor;
   private RootedHost newcomer;
+  private final DonorFiles listings = new DonorFiles();
 
   @BeforeEach
   void aWorkerAndABlankHost() throws IOException {
@@ -339,6 +340,44 @@ class NodeFilesTest {
         .doesNotContain("i-4", "zone=a");
   }
 
+  @Test
+  void filesThatChangeOrDisappearAfterTheListingAreListedAgain() throws IOException {
+    donor.file("/etc/kubernetes/edited.yaml", "a: b\n");
+    donor.file("/etc/kubernetes/deleted.yaml", "a: b\n");
+    listings.of(donor);
+    donor.file("/etc/kubernetes/edited.yaml", "a: longer\n");
+    Files.delete(donor.path("/etc/kubernetes/deleted.yaml"));
+
+    NodeFiles work = work(List.of());
+    work.check();
+    work.act((_, _, _) -> {});
+    work.verify((_, _, _) -> {});
+
+    assertThat(newcomer.text("/etc/kubernetes/edited.yaml")).isEqualTo("a: longer\n");
+    assertThat(newcomer.has("/etc/kubernetes/deleted.yaml")).isFalse();
+  }
+
+  @Test
+  void aFileThatKeepsChangingFailsTheStep() {
+    donor.file("/etc/kubernetes/growing.yaml", "a: b\n");
+    donor.tool("base64", "echo >>/etc/kubernetes/growing.yaml; command -p base64 \"$@\"\n");
+
+    assertThatThrownBy(() -> work(List.of()).check())
+        .hasMessageContaining(
+            "k8s-node4: /etc/kubernetes/growing.yaml changed while it was copied");
+  }
+
+  @Test
+  void aBinaryThatIsReplacedAfterTheListingIsReportedOnTheDonor() {
+    NodeFiles work = work(List.of());
+    work.check();
+    donor.tool("kubelet", "echo another version\n");
+    work.act((_, _, _) -> {});
+
+    assertThatThrownBy(() -> work.verify((_, _, _) -> {}))
+        .hasMessageContaining("k8s-node4: /usr/local/bin/kubelet changed while it was copied");
+  }
+
   private NodeFiles work(List<String> hostsLines) {
     return work(hostsLines, "");
   }
@@ -346,7 +385,7 @@ class NodeFilesTest {
   private NodeFiles work(List<String> hostsLines, String providerId) {
     return new NodeFiles(
         new CopyRoutes(Map.of()),
-        new DonorFiles(),
+        listings,
         donor,
         newcomer,
         new CopyNodeFiles(
