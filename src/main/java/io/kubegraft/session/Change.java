@@ -131,19 +131,21 @@ public final class Change {
                 "Type yes to apply: ",
                 output.format() == Views.Format.JSON ? operation.planCommand().then(yes) : yes);
       }
-      case Confirmation.Name(String name, String of, String contradiction, String condition) -> {
-        Next right = with("--confirm " + Shell.word(name)).as(condition);
-        options
-            .confirmed()
-            .filter(typed -> !typed.equals(name))
-            .ifPresent(typed -> {
-              throw new RefusedException(
-                  Code.NOT_CONFIRMED,
-                  "--confirm names %s, but %s. Nothing was changed".formatted(typed, contradiction),
-                  operation.planCommand().then(right));
-            });
+      case Confirmation.Name asked -> {
+        Next right = with("--confirm " + Shell.word(asked.name())).as(asked.condition());
+        Optional<String> typed = options.confirmed();
+        if (typed.isPresent() && !asked.isConfirmedBy(typed.get())) {
+          throw new RefusedException(
+              Code.NOT_CONFIRMED,
+              "--confirm names %s, but %s. Nothing was changed"
+                  .formatted(typed.get(), asked.contradiction()),
+              operation.planCommand().then(right));
+        }
         consent()
-            .ask("Type the name of %s (%s) to continue: ".formatted(of, name), name::equals, right);
+            .ask(
+                "Type the name of %s (%s) to continue: ".formatted(asked.of(), asked.name()),
+                asked.name()::equals,
+                right);
       }
     }
   }

@@ -9,7 +9,7 @@ public final class ConfirmOptions extends CommonRunOptions {
       names = "--confirm",
       paramLabel = "NAME",
       description =
-          "Don't prompt. NAME is the one that --plan shows: the cluster's for restore and reset; for"
+          "Don't prompt. NAME is the one that --plan shows: the cluster's for restore, and with its ID for reset; for"
               + " recover, that of the host that will run etcd. These commands have no --yes.")
   private Optional<String> confirmed = Optional.empty();
 

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `kubegraft reset`: removes a cluster from all hosts of the inventory.
@@ -23,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "reset",
     description = {
       "Destroy the cluster: remove it from all its hosts.",
-      "Works whether the cluster is up or down. Shows what would be lost, and asks you to type the cluster's name. Refuses if a host is unreachable or belongs to another cluster."
+      "Works whether the cluster is up or down. Shows what would be lost, and asks you to type the cluster's name with its ID. Takes an etcd snapshot first, if a member responds. Refuses if a host is unreachable or belongs to another cluster."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
@@ -40,10 +41,15 @@ import picocli.CommandLine.Spec;
     footer = {
       "  # Show what would be lost",
       "  kubegraft reset -i inventory.ini --plan",
-      "  # Without a prompt",
-      "  kubegraft reset -i inventory.ini --confirm cluster.local"
+      "  # Without a prompt, using the name and ID from the plan",
+      "  kubegraft reset -i inventory.ini --confirm cluster.local-15642168"
     })
 public final class ResetCommand implements Callable<Integer>, PlanningCommand {
+  @Option(
+      names = "--no-snapshot",
+      description = "Don't take an etcd snapshot first, for example if the disk is full.")
+  private boolean noSnapshot;
+
   @Mixin private ConfirmOptions run = new ConfirmOptions();
   @Mixin private PlanOrDoOptions doing = new PlanOrDoOptions();
   @Mixin private SourceOptions sources = new SourceOptions();
@@ -58,7 +64,7 @@ public final class ResetCommand implements Callable<Integer>, PlanningCommand {
 
   @Override
   public Request request() {
-    return new Request(sources.read(), ssh, WorkloadPolicy.DEFAULT, new Reset());
+    return new Request(sources.read(), ssh, WorkloadPolicy.DEFAULT, new Reset(!noSnapshot));
   }
 
   @Override

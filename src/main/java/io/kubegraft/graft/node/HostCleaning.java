@@ -74,7 +74,9 @@ public final class HostCleaning implements Work {
     deleteKeys();
     WrittenSettings.takeBack(host);
     resolver();
-    progress.at("removing volumes, network rules and files");
+    progress.at("unmounting volumes");
+    VolumeMounts.all(host).unmount();
+    progress.at("removing network rules and files");
     String left =
         host.must(
                 Script.of("remove what Kubernetes left", "graft/node/clean.sh")

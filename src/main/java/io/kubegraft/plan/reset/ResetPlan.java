@@ -1,5 +1,6 @@
 package io.kubegraft.plan.reset;
 
+import io.kubegraft.cluster.etcd.SnapshotSource;
 import io.kubegraft.cluster.host.HostFacts;
 import io.kubegraft.cluster.node.ClusterTies;
 import io.kubegraft.cluster.node.Node;
@@ -10,11 +11,13 @@ import io.kubegraft.inventory.Role;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.node.CleaningCheck;
 import io.kubegraft.plan.step.Disruption;
+import io.kubegraft.plan.step.EtcdAction;
 import io.kubegraft.plan.step.Many;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.RemovalAction;
+import io.kubegraft.plan.step.RemovalAction.Unmount.Volumes;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
 import io.kubegraft.problem.Code;
@@ -24,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,6 +42,12 @@ import java.util.stream.Stream;
 /// because only they identify its other hosts, also to a run that resumes this one. For the same
 /// reason no host is skipped: the whole plan is refused instead.
 public final class ResetPlan {
+  /// Not the directory of other snapshots, where `recover` would offer this one to a later cluster.
+  private static final String SNAPSHOTS = "/var/backups/kubegraft/before-reset";
+
+  /// A resumed reset takes another snapshot, which must not replace the first one.
+  private static final int KEEP_ALL = 1000;
+
   private final ClusterSpec spec;
   private final ResetFindings found;
   private final SortedMap<String, ResetFindings.Found> hosts;
@@ -73,11 +83,30 @@ public final class ResetPlan {
     return cas.isEmpty() ? "" : cas.firstKey();
   }
 
-  private Stream<ClusterTies> ownTies() {
-    return cas.getOrDefault(ca(), List.of()).stream().map(host -> on(host).ties());
+  private List<String> controlPlanes() {
+    return cas.getOrDefault(ca(), List.of());
   }
 
-  /// What the operator must type. Without an admin.conf, only the CA tells clusters apart.
+  private Stream<ClusterTies> ownTies() {
+    return controlPlanes().stream().map(host -> on(host).ties());
+  }
+
+  /// The start of the UID of the namespace kube-system, as in a backup's file name.
+  public Optional<String> id() {
+    return found
+        .uid()
+        .or(() ->
+            found.members().values().stream().flatMap(it -> it.clusterUid().stream()).findFirst())
+        .map(uid -> uid.split("-")[0])
+        .or(found::recordedId);
+  }
+
+  /// What the operator must type: most clusters have the same default name.
+  public String nameWithId() {
+    return name() + id().map(id -> "-" + id).orElse("");
+  }
+
+  /// Without an admin.conf, only the CA tells clusters apart.
   public String name() {
     return ownTies()
         .flatMap(ties -> ties.name().stream())
@@ -92,7 +121,8 @@ public final class ResetPlan {
             .noneMatch(host -> leftovers(host).pods() || on(host).ties().hasData());
   }
 
-  public Plan plan() {
+  /// @param snapshot false for `--no-snapshot`
+  public Plan plan(boolean snapshot) {
     if (cas.size() > 1) {
       return Plan.refused(
           new Refusal(
@@ -114,12 +144,13 @@ public final class ResetPlan {
     if (!refusals.isEmpty()) {
       return Plan.refused(refusals);
     }
-    List<Step> steps = steps(going, etcdCas);
+    Optional<String> snapshotHost = snapshot ? snapshotHost(going) : Optional.empty();
+    List<Step> steps = steps(going, etcdCas, snapshotHost);
     return new Plan(
         steps,
         List.of(),
         List.of(),
-        steps.isEmpty() ? List.of(new Note("no host belongs to a cluster")) : notes(),
+        steps.isEmpty() ? List.of(new Note("no host belongs to a cluster")) : notes(snapshotHost),
         spec.withJumps(new TreeSet<>(going)));
   }
 
@@ -192,9 +223,79 @@ public final class ResetPlan {
         || on(host).ties().trustedEtcdCa().isPresent();
   }
 
-  private List<Step> steps(List<String> going, List<String> etcdCas) {
+  /// The first member that responds, preferably one with quorum.
+  private Optional<String> snapshotHost(List<String> going) {
+    return found.members().entrySet().stream()
+        .filter(member -> going.contains(member.getKey()))
+        .min(Comparator.comparing(member -> !member.getValue().seesLeader()))
+        .map(Map.Entry::getKey);
+  }
+
+  /// @return the steps that everything else waits for
+  private List<Step> prepare(StepList steps, Optional<String> snapshotHost) {
+    StepList.Section section = steps.in(Phase.RESET_PREPARE);
+    List<Step> prepared = new ArrayList<>();
+    if (snapshotHost.isPresent()) {
+      SnapshotSource member = Objects.requireNonNull(found.members().get(snapshotHost.get()));
+      prepared.add(
+          section.add(
+              snapshotHost.get(),
+              new EtcdAction.Snapshot(
+                  member.name(), member.clientUrl(), SNAPSHOTS, KEEP_ALL, Optional.empty()),
+              "nothing is stopped or deleted without it; --no-snapshot skips it",
+              List.of()));
+    }
+    Optional<String> id = id();
+    if (id.isPresent()) {
+      for (String host : controlPlanes()) {
+        prepared.add(
+            section.add(
+                host,
+                new RemovalAction.RecordId(id.get()),
+                "a resumed reset needs it once etcd is gone",
+                List.of()));
+      }
+    }
+    return prepared;
+  }
+
+  /// One round on all nodes. The control planes wait for the other nodes, so that later steps can
+  /// wait for them alone: otherwise the plan would grow with the square of the nodes.
+  ///
+  /// @return the steps that end the round
+  private List<Step> unmount(
+      StepList.Section section, List<String> going, Volumes volumes, String why, List<Step> after) {
+    RemovalAction action = new RemovalAction.Unmount(volumes, ca());
+    List<Step> first = new ArrayList<>(after);
+    for (String host : going) {
+      if (leftovers(host).ca().isPresent() && !controlPlanes().contains(host)) {
+        first.add(section.add(host, action, why, after));
+      }
+    }
+    return controlPlanes().isEmpty()
+        ? first
+        : controlPlanes().stream().map(host -> section.add(host, action, why, first)).toList();
+  }
+
+  private List<Step> steps(
+      List<String> going, List<String> etcdCas, Optional<String> snapshotHost) {
     StepList steps = new StepList();
-    List<Step> last =
+    List<Step> prepared = prepare(steps, snapshotHost);
+    List<Step> withoutNfs =
+        unmount(
+            steps.in(Phase.RESET_NFS),
+            going,
+            Volumes.NFS,
+            "their server may be a pod that has a CSI volume",
+            prepared);
+    List<Step> unmounted =
+        unmount(
+            steps.in(Phase.RESET_CSI),
+            going,
+            Volumes.CSI,
+            "their data must be written while the storage system's pods still run",
+            withoutNfs);
+    List<Step> workers =
         going.stream()
             .filter(host -> !isCore(host))
             .map(host ->
@@ -204,8 +305,9 @@ public final class ResetPlan {
                         host,
                         clean(host),
                         "workers go first: their pod network needs the API",
-                        List.of()))
+                        unmounted))
             .toList();
+    List<Step> last = workers.isEmpty() ? unmounted : workers;
     List<String> core =
         going.stream()
             .filter(this::isCore)
@@ -270,7 +372,7 @@ public final class ResetPlan {
         spec.hosts().stream().flatMap(it -> it.address().stream()).sorted().toList());
   }
 
-  private List<Note> notes() {
+  private List<Note> notes(Optional<String> snapshotHost) {
     List<Note> notes = new ArrayList<>();
     notes.add(
         new Note(
@@ -279,14 +381,20 @@ public final class ResetPlan {
                 .map(keys ->
                     "everything in the cluster %s is lost: %d Secrets, %d PersistentVolume objects, and the namespaces %s"
                         .formatted(
-                            name(),
+                            nameWithId(),
                             keys.of("secrets").size(),
                             keys.of("persistentvolumes").size(),
                             Many.names(keys.names("namespaces"))))
                 .orElse(
                     "everything in the cluster "
-                        + name()
+                        + nameWithId()
                         + " is lost; no etcd member responds to list it")));
+    notes.add(
+        new Note(
+            snapshotHost.isPresent()
+                ? "the snapshot does not contain the cluster's CAs and keys, which are deleted; only a backup can rebuild the cluster"
+                : "no etcd snapshot is taken"
+                    + (found.members().isEmpty() ? ", because no member responds" : "")));
     List<String> others =
         found.cluster().stream()
             .flatMap(state -> state.nodes().stream())

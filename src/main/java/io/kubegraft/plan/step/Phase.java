@@ -66,6 +66,9 @@ public enum Phase {
   REFERENCES("Configuration that refers to removed hosts", true),
   DEMOTE("Demote to workers", false),
   DELETE("Delete", true),
+  RESET_PREPARE("Before the reset", true),
+  RESET_NFS("Unmount NFS volumes", true),
+  RESET_CSI("Unmount CSI volumes", true),
   RESET_WORKERS("Reset the workers", true),
   RESET_STOP("Stop the control planes", false),
   RESET_ETCD("Delete etcd", true),
@@ -110,6 +113,6 @@ public enum Phase {
 
   /// Whether only a reset of the whole cluster has it.
   public boolean resets() {
-    return this == RESET_WORKERS || this == RESET_STOP || this == RESET_ETCD;
+    return compareTo(RESET_PREPARE) >= 0 && compareTo(RESET_ETCD) <= 0;
   }
 }

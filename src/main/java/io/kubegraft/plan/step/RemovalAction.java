@@ -4,6 +4,7 @@ import static io.kubegraft.plan.step.Handling.Guarded.IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Lane.ALONE_IF_IT_DISRUPTS;
 import static io.kubegraft.plan.step.Handling.Lane.DRAINS;
 import static io.kubegraft.plan.step.Handling.Purpose.CHANGES_HOST;
+import static io.kubegraft.plan.step.Handling.Purpose.UPDATES_HOST;
 import static io.kubegraft.plan.step.Handling.Watched.WITHOUT_WATCH;
 import static io.kubegraft.plan.step.Handling.Watched.WITH_WATCH;
 
@@ -285,6 +286,62 @@ public sealed interface RemovalAction extends Action {
     public String inWords() {
       return "stop etcd, and delete its data, configuration and "
           + (nodeStays ? "the member's keys" : "keys");
+    }
+  }
+
+  /// Saves the cluster's ID on a control plane, because a reset deletes the data that has it. A
+  /// resumed reset can then be confirmed with the same name.
+  record RecordId(String clusterId) implements RemovalAction {
+    public static final String FILE = "/var/lib/kubegraft/cluster-id";
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          "record-id",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          UPDATES_HOST,
+          List.of());
+    }
+
+    @Override
+    public String inWords() {
+      return "record the cluster's ID, " + clusterId;
+    }
+
+    @Override
+    public List<PlannedFile> writes() {
+      return List.of(PlannedFile.made(FILE, "kubegraft"));
+    }
+  }
+
+  /// Stops the kubelet and the pods that mount these volumes, and unmounts them.
+  ///
+  /// @param caFingerprint as for {@link CleanHost}
+  record Unmount(Volumes volumes, String caFingerprint) implements RemovalAction {
+    public enum Volumes {
+      /// Also those of a CSI driver.
+      NFS,
+      /// Also those of the older iSCSI and Ceph plugins.
+      CSI
+    }
+
+    @Override
+    public Handling handling() {
+      return new Handling(
+          volumes == Volumes.NFS ? "unmount-nfs" : "unmount-csi",
+          ALONE_IF_IT_DISRUPTS,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new RemovesHost(), new StopsComponents()));
+    }
+
+    @Override
+    public String inWords() {
+      return "if pods mount %s volumes, stop the kubelet and those pods, and unmount the volumes"
+          .formatted(volumes);
     }
   }
 

@@ -1,15 +1,9 @@
 # shellcheck shell=sh disable=SC2154
-# Removes the volumes, network rules and files that Kubernetes left on a host whose pods are gone. Runs after kubelet-root.sh.
-# Nothing is deleted below a mount. The kernel names them by their real path.
-. ./kubelet-root.sh
-mounts() {
-  while read -r _ place _; do
-    case $place in "$kubelet"/* | "$root"/pods/* | "$root"/plugins/*) echo "$place" ;; esac
-  done </proc/mounts | sort -r
-}
-mounts | while read -r place; do umount "$(printf '%b' "$place")" 2>/dev/null; done
-if [ -n "$(mounts)" ]; then
-  echo "volumes are still mounted:" >&2; mounts >&2; exit 1
+# Removes the network rules and files that Kubernetes left on a host whose pods are gone and whose volumes are unmounted.
+# Nothing is deleted below a mount.
+. ./mounts.sh
+if [ -n "$(all_mounts)" ]; then
+  echo "volumes are still mounted:" >&2; all_mounts >&2; exit 1
 fi
 # The local proxy's, if it is one: a control plane has none, and another cluster has others.
 if grep -q 'upstream kube_apiserver' /etc/nginx/nginx.conf 2>/dev/null; then

@@ -4,12 +4,13 @@
 # Prints how many there were.
 : "${mark?}" "${longest?}"
 . ../../observe/host/host-pods.sh
+. ./stop-containers.sh
 set -e
 kept=" $* "
 
 containers() {
   for uid in $(host_pods | cut -d ' ' -f 1); do
-    case $kept in *" $uid "*) ;; *) crictl ps -q --label "io.kubernetes.pod.uid=$uid" || return ;; esac
+    case $kept in *" $uid "*) ;; *) containers_of "$uid" || return ;; esac
   done
 }
 
@@ -20,14 +21,9 @@ if [ -n "$found" ]; then
   systemctl stop kubelet.service
   found=$(containers)
 fi
-count=0
-for id in $found; do
-  grace=$(crictl inspect "$id" | sed -n 's/^ *"io.kubernetes.pod.terminationGracePeriod": *"\([0-9]*\)".*/\1/p' | head -n 1)
-  [ "${grace:=30}" -le "$longest" ] || grace=$longest
-  crictl stop --timeout "$grace" "$id" >/dev/null &
-  count=$((count + 1))
-done
-wait
+# shellcheck disable=SC2086
+set -- $found
+stop_containers "$@"
 found=$(containers)
 [ -z "$found" ] || { echo "these containers still run: $found" >&2 && exit 1; }
-echo "$count"
+echo "$#"

@@ -73,7 +73,8 @@ etcd_mount() {
 }
 etcd_unmount() {
   [ -n "$etcd_mounted" ] || return 0
-  "$(ctr_program)" -n k8s.io images unmount --rm "$etcd_mounted" >/dev/null 2>&1 || umount "$etcd_mounted" || :
+  timeout -k 2 20 "$(ctr_program)" -n k8s.io images unmount --rm "$etcd_mounted" >/dev/null 2>&1 ||
+    timeout -k 2 20 umount "$etcd_mounted" >/dev/null 2>&1 || :
   rmdir "$etcd_mounted" || :
   etcd_mounted=
 }

@@ -9,13 +9,18 @@ import io.kubegraft.backup.BackupKey;
 import io.kubegraft.backup.BackupReader;
 import io.kubegraft.cluster.backup.BackupContents;
 import io.kubegraft.cluster.etcd.MemberData;
+import io.kubegraft.cluster.etcd.SnapshotSource;
 import io.kubegraft.cluster.etcd.StoreHashes;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.etcd.EtcdStore;
 import io.kubegraft.observe.etcd.StoreComparison;
 import io.kubegraft.observe.host.LocalHost;
 import io.kubegraft.observe.host.MemberDataProbe;
+import io.kubegraft.observe.host.SnapshotSourceProbe;
+import io.kubegraft.observe.host.TiesProbe;
 import io.kubegraft.plan.step.BackupAction;
+import io.kubegraft.plan.step.EtcdAction;
+import io.kubegraft.plan.step.RemovalAction;
 import io.kubegraft.plan.step.StoreAction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -304,6 +309,34 @@ class EtcdCareTest {
     own.disarm(disarm);
 
     hosts.etcdctl(1, "put /registry/secrets/a/new x");
+  }
+
+  @Test
+  void aResetReadsTheClusterIdAndItsSnapshotOutlivesTheMember() throws IOException {
+    String uid = "15642168-7c1e-4b0a-9d55-0123456789ab";
+    hosts.etcdctl(
+        1,
+        "version; printf 'k8s\\0\\n\\377kube-system*$%s2' | etcdctl put /registry/namespaces/kube-system"
+            .formatted(uid));
+    sh("echo 'ETCD_X={\"maxsize\": 100, \"maxage\": 0}' >>/etc/etcd.env");
+
+    SnapshotSource source = SnapshotSourceProbe.read(host).orElseThrow();
+    assertThat(source)
+        .isEqualTo(new SnapshotSource("etcd1", hosts.clientUrl(1), true, Optional.of(uid)));
+
+    String directory = "/var/backups/kubegraft/before-reset";
+    RealEtcdHosts.carryOut(
+        new EtcdSnapshot(
+            host,
+            new EtcdAction.Snapshot(
+                source.name(), source.clientUrl(), directory, 1000, Optional.empty())));
+    sh("systemctl stop etcd.service");
+    assertThat(SnapshotSourceProbe.read(host)).isEmpty();
+    String ca = TiesProbe.read(host).memberCa().orElseThrow();
+    RealEtcdHosts.carryOut(new MemberCleaning(host, new RemovalAction.DeleteMember(List.of(ca))));
+
+    assertThat(host.path("/var/lib/etcd")).isEmptyDirectory();
+    assertThat(host.path(directory)).isDirectoryContaining("glob:**/etcd-*.db");
   }
 
   @Test

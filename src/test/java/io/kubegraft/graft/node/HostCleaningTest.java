@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubegraft.graft.RootedHost;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.plan.step.RemovalAction.CleanHost;
+import io.kubegraft.plan.step.RemovalAction.RecordId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,19 @@ class HostCleaningTest {
         .doesNotContain("/ben/");
 
     assertThat(host.has("/var/home/anna/.kube/config")).isTrue();
+  }
+
+  @Test
+  void aResetsRecordedIdIsDeletedAndItsSnapshotStays() {
+    var recording = new ClusterIdRecording(host, new RecordId("15642168"));
+    recording.act((_, _, _) -> {});
+    assertThat(recording.check()).isTrue();
+    host.file("/var/backups/kubegraft/before-reset/etcd-1.db", "data");
+
+    work().act((_, _, _) -> {});
+
+    assertThat(recording.check()).isFalse();
+    assertThat(host.has("/var/backups/kubegraft/before-reset/etcd-1.db")).isTrue();
   }
 
   @Test
