@@ -325,6 +325,7 @@ public final class WorkFactory {
           new CordonNode(cluster.api().pods(), cluster.api(), cordon);
       case RemovalAction.Drain drain -> new DrainNode(cluster.api(), rolling.gate(), drain);
       case RemovalAction.LeaveAddress leave -> new AddressRelease(host, leave);
+      case RemovalAction.RecordId _, RemovalAction.Unmount _ -> offline.workFor(host, action);
       case RemovalAction.StopControlPlane _ -> new ControlPlaneStop(host);
       case RemovalAction.Demote demote -> new ControlPlaneDemotion(cluster, host, demote);
       case RemovalAction.MarkWorker mark -> new WorkerMark(cluster.api(), mark.nodeName());

@@ -359,7 +359,11 @@ final class Effects {
 
   private List<Runnable> ofRemoval(RemovalAction action) {
     return switch (action) {
-      case RemovalAction.LeaveAddress _, RemovalAction.Unstage _ -> List.of(Effects::nothing);
+      case RemovalAction.LeaveAddress _,
+          RemovalAction.Unstage _,
+          RemovalAction.RecordId _,
+          RemovalAction.Unmount _ ->
+          List.of(Effects::nothing);
       case RemovalAction.Demote demote -> demote(demote);
       case RemovalAction.MarkWorker _ ->
           List.of(
