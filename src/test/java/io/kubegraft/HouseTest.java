@@ -161,6 +161,7 @@ class HouseTest {
           entry("cluster.value", Set.of()),
           entry("cluster.certificates", Set.of()),
           entry("cluster.upgrade", Set.of()),
+          entry("cluster.checks", Set.of()),
           entry("cluster.backup", Set.of("cluster.value")),
           entry("cluster.controlplane", Set.of("cluster.value")),
           entry("cluster.host", Set.of("cluster.certificates")),
@@ -223,10 +224,13 @@ class HouseTest {
           entry("operation.verify", Set.of()),
           entry("operation.check", Set.of()),
           entry("plan.trial", Set.of("plan.step")),
-          entry("plan.rolling", Set.of("plan", "plan.step", "plan.node", "plan.controlplane")),
+          entry(
+              "plan.rolling",
+              Set.of("plan", "plan.step", "plan.role", "plan.node", "plan.controlplane")),
           entry("graft.step", Set.of()),
           entry("graft.rolling", Set.of("graft.step")),
           entry("graft.trial", Set.of("graft.step")),
+          entry("graft.checks", Set.of("graft.step", "graft.trial")),
           entry("graft.certificates", Set.of("graft.step", "graft.rolling")),
           entry("graft.copy", Set.of("graft.step")),
           entry("graft.join", Set.of("graft.step")),
@@ -344,7 +348,8 @@ class HouseTest {
                 (JavaClass used) ->
                     used.isAssignableTo(Action.class)
                         && !used.isEquivalentTo(Action.class)
-                        && !used.isEquivalentTo(Action.Recheck.class)))
+                        && !used.isEquivalentTo(Action.Recheck.class)
+                        && !used.isEquivalentTo(Action.CheckCluster.class)))
         .check(PROGRAM);
   }
 

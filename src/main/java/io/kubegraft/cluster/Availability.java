@@ -1,8 +1,10 @@
 package io.kubegraft.cluster;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// What clients felt while a cluster was changed: every API server and etcd member asked by itself,
 /// and clients that ask the next one where one doesn't answer.
@@ -11,11 +13,21 @@ import java.util.Locale;
 /// @param endpoints each by itself; their failures count, also those of a planned restart
 /// @param clients one for the API, one for etcd
 /// @param leaderChanges how often etcd was seen to have chosen a leader anew
+/// @param controlPlaneEndpoint what a kubeconfig sees, without failover
 public record Availability(
-    Duration watched, List<Felt> endpoints, List<Felt> clients, int leaderChanges) {
+    Duration watched,
+    List<Felt> endpoints,
+    List<Felt> clients,
+    int leaderChanges,
+    Optional<Felt> controlPlaneEndpoint) {
   public Availability {
     endpoints = List.copyOf(endpoints);
     clients = List.copyOf(clients);
+  }
+
+  public Availability(
+      Duration watched, List<Felt> endpoints, List<Felt> clients, int leaderChanges) {
+    this(watched, endpoints, clients, leaderChanges, Optional.empty());
   }
 
   /// What a run did to a server on purpose.
@@ -31,7 +43,11 @@ public record Availability(
   }
 
   /// @param change until when it was removed it counts as any other
-  public record Felt(String name, Change change, Figures reads, Figures writes) {}
+  public record Felt(String name, Change change, Figures reads, Figures writes) {
+    public Duration longestGap() {
+      return Collections.max(List.of(reads.longestStall(), writes.longestStall()));
+    }
+  }
 
   /// @param failures of the requests, those without an answer or with a refusal
   /// @param unknown of the requests, those that never got there because of our own connection

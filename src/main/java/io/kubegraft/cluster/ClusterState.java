@@ -79,15 +79,35 @@ public record ClusterState(
   /// @param ready its `/readyz`
   /// @param silent control planes that did not answer before this one did, and why
   /// @param servers every API server that the cluster knows of, by node
+  /// @param virtualIpHolder the node that has the address of the control plane endpoint, if known
   public record Api(
       String coordinator,
       String version,
       Health ready,
       Map<String, String> silent,
-      List<ApiServer> servers) {
+      List<ApiServer> servers,
+      Optional<String> virtualIpHolder) {
     public Api {
       servers = List.copyOf(servers);
       silent = Map.copyOf(silent);
+    }
+
+    public Api(
+        String coordinator,
+        String version,
+        Health ready,
+        Map<String, String> silent,
+        List<ApiServer> servers) {
+      this(coordinator, version, ready, silent, servers, Optional.empty());
+    }
+
+    public Api withServers(List<ApiServer> others) {
+      return new Api(coordinator, version, ready, silent, others, virtualIpHolder);
+    }
+
+    /// That node restarts last, so the address moves only once.
+    public boolean holdsVirtualIp(String node) {
+      return virtualIpHolder.filter(node::equals).isPresent();
     }
   }
 }

@@ -122,6 +122,7 @@ public final class OfflineWorkFactory {
           Action.OwnName _,
           Action.AddLocalProxy _,
           Action.Recheck _,
+          Action.CheckCluster _,
           ControlPlaneAction.KubeadmConfig _,
           ControlPlaneAction.ClusterInfo _,
           ControlPlaneAction.Balancer _,

@@ -3,6 +3,7 @@ package io.kubegraft.graft;
 import io.kubegraft.backup.BackupKey;
 import io.kubegraft.graft.certificates.ServerRestart;
 import io.kubegraft.graft.certificates.TrustWorks;
+import io.kubegraft.graft.checks.ClusterChecks;
 import io.kubegraft.graft.controlplane.AddressRelease;
 import io.kubegraft.graft.controlplane.AddressSharing;
 import io.kubegraft.graft.controlplane.ApiServerUpdate;
@@ -113,6 +114,7 @@ import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -121,6 +123,8 @@ import java.util.function.Function;
 public final class WorkFactory {
   private final Fleet fleet;
   private final RollingEngine rolling;
+  private final ClusterChecks checks;
+  private final BiFunction<Step, Work, Work> handovers;
   private final OfflineWorkFactory offline;
   private final LiveCluster cluster;
   private final CopyRoutes routes;
@@ -132,6 +136,7 @@ public final class WorkFactory {
   /// @param routes how archives get from host to host
   /// @param down nodes whose API servers nobody waits for
   /// @param proxies for package managers, by host
+  /// @param handovers wraps the steps that must move the virtual IP first
   public WorkFactory(
       Fleet fleet,
       LiveCluster cluster,
@@ -141,7 +146,11 @@ public final class WorkFactory {
       Set<String> down,
       Function<String, ProxyVariables> proxies,
       Optional<BackupKey> key,
-      RollingEngine rolling) {
+      RollingEngine rolling,
+      ClusterChecks checks,
+      BiFunction<Step, Work, Work> handovers) {
+    this.checks = checks;
+    this.handovers = handovers;
     this.rolling = rolling;
     this.offline = new OfflineWorkFactory(fleet, key, routes, proxies);
     this.proxies = proxies;
@@ -159,12 +168,16 @@ public final class WorkFactory {
         step.action() instanceof RemovalAction removal && removal.fromAfar()
             ? cluster.coordinator()
             : fleet.host(step.host());
-    return rolling.around(step, host, workFor(step, host));
+    return checks.around(
+        step, handovers.apply(step, rolling.around(step, host, workFor(step, host))));
   }
 
   private Work workFor(Step step, Host host) {
     return switch (step.action()) {
-      case Reconfigure change -> HostReconfiguration.work(cluster, host, change);
+      case Reconfigure change ->
+          HostReconfiguration.work(
+              cluster, host, change, progress -> checks.verify(step, progress));
+      case Action.CheckCluster _ -> Work.waiting(checks::verifyAtEnd);
       case Action.Recheck _ -> rolling.recheck(host);
       case CreateAction.SmokeTest test ->
           Work.waiting(

@@ -3,6 +3,7 @@ package io.kubegraft.observe;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.controlplane.ApiServer;
+import io.kubegraft.cluster.controlplane.ClusterSettings;
 import io.kubegraft.cluster.etcd.EtcdState;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.value.Health;
@@ -15,6 +16,7 @@ import io.kubegraft.observe.call.ClientTls;
 import io.kubegraft.observe.call.ObserveException;
 import io.kubegraft.observe.etcd.EtcdApi;
 import io.kubegraft.observe.etcd.EtcdGateways;
+import io.kubegraft.observe.host.VirtualIpHolderProbe;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
@@ -297,13 +299,15 @@ public final class LiveCluster implements AutoCloseable {
         var daemonSets = threads.submit(api::daemonSets);
         var settings = threads.submit(api::settings);
         var servers = threads.submit(this::apiServers);
+        var holder = threads.submit(() -> virtualIpHolder(Calls.get(settings), Calls.get(servers)));
         return new ClusterState(
             new ClusterState.Api(
                 coordinator.name(),
                 Calls.get(version, what, end),
                 Calls.get(ready, what, end),
                 silent,
-                Calls.get(servers, what, end)),
+                Calls.get(servers, what, end),
+                Calls.get(holder, what, end)),
             Calls.get(settings, what, end),
             Calls.get(etcdState),
             Calls.get(nodes, what, pageEnd::get),
@@ -319,6 +323,14 @@ public final class LiveCluster implements AutoCloseable {
           Next.kubegraft("status"),
           e);
     }
+  }
+
+  /// Only plans need it, and `status` does not wait for a resolver.
+  private Optional<String> virtualIpHolder(ClusterSettings settings, List<ApiServer> servers) {
+    return settings
+        .controlPlaneEndpoint()
+        .filter(_ -> opened.timeouts().whole().isEmpty())
+        .flatMap(endpoint -> VirtualIpHolderProbe.read(coordinator, endpoint, servers));
   }
 
   /// Where there is time for it etcd is looked at once more before it is called ill: while a leader

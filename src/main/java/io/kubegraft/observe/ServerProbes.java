@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /// Single API servers and etcd members, each by itself, over tunnels through the coordinator: no
@@ -54,6 +55,39 @@ public final class ServerProbes implements AutoCloseable {
   /// Opens nothing yet.
   public EndpointFeed endpoints(String address, int port) {
     return new EndpointFeed(server("https", address, port, apiHttp));
+  }
+
+  public ApiServerChecks checks(String address, int port) {
+    return new ApiServerChecks(server("https", address, port, apiHttp));
+  }
+
+  /// Each request has a new connection, as each kubectl command has. An old one could still lead to
+  /// the host that a virtual IP has left.
+  public Probed controlPlaneEndpoint(String endpoint) {
+    URI url = UrlHost.ofEndpoint(endpoint);
+    return new Probed() {
+      @Override
+      public Reply read(Duration limit) {
+        return once(api -> api.read(limit));
+      }
+
+      @Override
+      public Reply write(Duration limit) {
+        return once(api -> api.write(limit));
+      }
+
+      @Override
+      public Reply clean(Duration limit) {
+        return once(api -> api.clean(limit));
+      }
+
+      private Reply once(Function<ProbedApi, Reply> request) {
+        try (SingleServer server =
+            new SingleServer(via, "https", UrlHost.of(url), url.getPort(), apiHttp)) {
+          return request.apply(new ProbedApi(server));
+        }
+      }
+    };
   }
 
   /// @param clientUrl `https://host:port`

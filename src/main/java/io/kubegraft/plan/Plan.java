@@ -8,8 +8,10 @@ import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.LeftOut;
 import io.kubegraft.plan.step.Note;
 import io.kubegraft.plan.step.Part;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.Step;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -54,6 +56,12 @@ public record Plan(
 
   public Plan withSteps(List<Step> others) {
     return new Plan(others, refusals, leftOut, notes, opens, impacts);
+  }
+
+  public Plan contacting(Collection<String> hosts) {
+    SortedSet<String> all = new TreeSet<>(opens);
+    all.addAll(hosts);
+    return new Plan(steps, refusals, leftOut, notes, all, impacts);
   }
 
   public Plan withImpacts(List<Impact> more) {
@@ -127,6 +135,7 @@ public record Plan(
   public List<String> changed() {
     List<String> others = Stream.concat(newcomers().stream(), leavers().stream()).toList();
     return steps.stream()
+        .filter(step -> step.part().phase() != Phase.RECHECK)
         .map(Step::host)
         .filter(host -> !others.contains(host))
         .distinct()

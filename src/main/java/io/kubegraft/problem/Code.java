@@ -629,6 +629,13 @@ public enum Code {
           + "disturbed are not ready again. No further node is disturbed. Find out why the pods are "
           + "not ready, then run the same command again. `--accept-downtime NAMESPACE/NAME` continues "
           + "without that workload or Service; `--drain-timeout` waits longer."),
+  REGRESSION(
+      Group.STEPS,
+      "Something that worked before the run no longer works",
+      "A cluster check that passed before the run fails after a change, or can no longer run. No "
+          + "further host is changed. Fix the cause or roll the change back, then run the same "
+          + "command again. To accept the cluster as it is, delete the ConfigMap "
+          + "`kube-system/kubegraft-checks`."),
   UNSTABLE(
       Group.STEPS,
       "A component does not stay up",

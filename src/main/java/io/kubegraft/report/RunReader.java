@@ -35,6 +35,7 @@ public final class RunReader {
   private final Map<String, List<ClientAvailability.Moment>> moments = new LinkedHashMap<>();
   private final Map<String, Change> changes = new HashMap<>();
   private final Set<String> clients = new HashSet<>();
+  private final Set<String> endpoints = new HashSet<>();
   private Instant began;
   private Instant last;
   private JsonNode plan = MissingNode.getInstance();
@@ -211,13 +212,17 @@ public final class RunReader {
                 changes.getOrDefault(each.getKey(), Change.NONE),
                 each.getValue()))
         .sorted(
-            Comparator.comparing(ClientAvailability::client)
+            Comparator.comparing((ClientAvailability it) -> !endpoints.contains(it.name()))
+                .thenComparing(ClientAvailability::client)
                 .thenComparing(ClientAvailability::name, NameOrder.COUNTED))
         .toList();
   }
 
   private void felt(JsonNode event) {
     event.path("clients").forEach(client -> clients.add(client.path("name").asText()));
+    event.path("controlPlaneEndpoint").forEach(it -> endpoints.add(it.path("name").asText()));
+    clients.addAll(endpoints);
+    felt(event, event.path("controlPlaneEndpoint"));
     felt(event, event.path("servers"));
     felt(event, event.path("clients"));
   }

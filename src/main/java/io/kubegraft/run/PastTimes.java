@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kubegraft.plan.Plan;
-import io.kubegraft.plan.step.ControlPlaneAction.JoinControlPlane;
+import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Handling;
 import io.kubegraft.plan.step.Step;
 import java.io.IOException;
@@ -82,7 +82,9 @@ public record PastTimes(Map<String, Duration> byKind, int runs) {
   Optional<Duration> of(Step step) {
     return Optional.ofNullable(
         byKind.get(
-            step.action() instanceof JoinControlPlane ? JOIN_CONTROL_PLANE : step.action().kind()));
+            step.action().has(Effect.JoinsControlPlane.class)
+                ? JOIN_CONTROL_PLANE
+                : step.action().kind()));
   }
 
   /// Of the steps that did something.

@@ -79,7 +79,7 @@ public final class SharedSurvey {
   }
 
   /// A resolver that hangs stops no command.
-  private static List<String> addresses(Host coordinator, String name) {
+  public static List<String> addresses(Host coordinator, String name) {
     try {
       return NameProbe.addresses(coordinator, name);
     } catch (RemoteException e) {

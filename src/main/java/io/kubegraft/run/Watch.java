@@ -2,6 +2,7 @@ package io.kubegraft.run;
 
 import io.kubegraft.cluster.AnsweringServers;
 import io.kubegraft.cluster.Availability;
+import io.kubegraft.observe.Probed;
 import io.kubegraft.observe.ProbedApi;
 import io.kubegraft.observe.ProbedEtcd;
 import io.kubegraft.observe.ServerProbes;
@@ -69,6 +70,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   private final Map<String, EtcdEndpoint> members = new LinkedHashMap<>();
   private final Watched apiClient = new Watched("API client with failover", PACE);
   private final Watched etcdClient = new Watched("etcd client with failover", PACE);
+  private Optional<Watched> endpointClient = Optional.empty();
   private final NextServer nextServer = new NextServer();
   private final NextServer nextMember = new NextServer();
   private long term;
@@ -108,6 +110,22 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
     watch.threads.add(
         Thread.ofVirtual().name("kubegraft-watch etcd").start(watch::lookAtEtcdNowAndThen));
     return watch;
+  }
+
+  /// Adds a client of the control plane endpoint, if that responds now. It is only measured: a gap
+  /// there may be announced, and never makes the watch red.
+  public void measureEndpoint(String endpoint) {
+    Probed probed = probes.controlPlaneEndpoint(endpoint);
+    // The first request of a process is slow.
+    if (!probed.read(TRY).answered() && !probed.read(TRY).answered()) {
+      LOG.log(System.Logger.Level.WARNING, "{0} does not respond, so it is not measured", endpoint);
+      return;
+    }
+    Watched watched = new Watched("control plane endpoint " + endpoint, PACE);
+    synchronized (this) {
+      endpointClient = Optional.of(watched);
+    }
+    threads.addAll(watched.begin(probed::read, probed::write, TRY, () -> ended));
   }
 
   private void client(Watched watched, NextServer next) {
@@ -305,7 +323,8 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
         Duration.ofNanos(now - began),
         endpoints().map(watched -> watched.felt(now)).toList(),
         List.of(apiClient.felt(now), etcdClient.felt(now)),
-        leaderChanges);
+        leaderChanges,
+        endpointClient.map(watched -> watched.felt(now)));
   }
 
   private long now() {
@@ -345,7 +364,8 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
               Duration.ofNanos(now - momentBegan),
               endpoints().flatMap(watched -> watched.recent(now).stream()).toList(),
               Stream.of(apiClient, etcdClient).flatMap(each -> each.recent(now).stream()).toList(),
-              leaderChanges - leaderChangesBefore);
+              leaderChanges - leaderChangesBefore,
+              endpointClient.flatMap(watched -> watched.recent(now)));
       momentBegan = now;
       leaderChangesBefore = leaderChanges;
       listener = moments;

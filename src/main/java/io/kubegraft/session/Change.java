@@ -12,6 +12,7 @@ import io.kubegraft.run.Event;
 import io.kubegraft.run.RunFolder;
 import io.kubegraft.run.RunLock;
 import io.kubegraft.view.run.Views;
+import io.kubegraft.view.text.Columns;
 import io.kubegraft.web.Routes;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -89,6 +90,11 @@ public final class Change {
                   target.removeLeftovers(true);
                 }
               });
+          if (target.hasUnverifiedChange(operated.operator())) {
+            try (RunLock _ = locking.acquire(holder("none"))) {
+              verifyEarlierChange(target, planned.plan());
+            }
+          }
           return idle(target, planned.plan());
         }
         // The first plan has announced the joins, but no disruption.
@@ -164,6 +170,9 @@ public final class Change {
       Plan plan = asItIsNow(target, planned.plan());
       if (plan.steps().isEmpty()) {
         target.removeLeftovers(true);
+        if (target.hasUnverifiedChange(operator)) {
+          verifyEarlierChange(target, plan);
+        }
         return idle(target, plan);
       }
       run.begin(target.hosts().spec(), plan, target.diagram());
@@ -177,6 +186,13 @@ public final class Change {
       return ended(
           target, run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost));
     }
+  }
+
+  private void verifyEarlierChange(Target target, Plan plan) {
+    System.err.println(
+        "Note: checking the cluster, because the last run ended before its checks had passed");
+    System.err.println(
+        "Note: " + Columns.clean(target.verifyEarlierChange(plan, operated.operator())));
   }
 
   private static int idle(Target target, Plan plan) {

@@ -4,12 +4,15 @@ import io.kubegraft.cluster.ClusterState;
 import io.kubegraft.cluster.certificates.Rotation;
 import io.kubegraft.diagram.Diagram;
 import io.kubegraft.graft.WorkFactory;
+import io.kubegraft.graft.checks.BaselineStore;
 import io.kubegraft.graft.copy.CopyRoutes;
 import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.graft.trial.TrialAdmission;
 import io.kubegraft.observe.LiveCluster;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.RequiredServers;
+import io.kubegraft.plan.rolling.CheckSchedule;
+import io.kubegraft.plan.rolling.EndpointImpact;
 import io.kubegraft.plan.settings.NewNodeSettings;
 import io.kubegraft.plan.step.Refusal;
 import io.kubegraft.plan.step.WorkloadPolicy;
@@ -35,6 +38,7 @@ final class ClusterTarget<F> extends Target {
   private final ClusterOperation<F> operation;
   private final WorkloadPolicy policy;
   private Optional<F> found = Optional.empty();
+  private EndpointSurvey endpoint = EndpointSurvey.NONE;
 
   ClusterTarget(Session session, ClusterOperation<F> operation, WorkloadPolicy policy) {
     this.session = session;
@@ -61,6 +65,7 @@ final class ClusterTarget<F> extends Target {
               .orElse(plan);
     }
     plan = RollingSurvey.apply(plan, session, state(), policy);
+    plan = withChecks(plan);
     return new Planned(
         TrialAdmission.note(plan.steps(), cluster.api().trialPods(), cluster.coordinator())
             .map(plan::with)
@@ -68,6 +73,24 @@ final class ClusterTarget<F> extends Target {
         state().settings().caFingerprint(),
         List.of(),
         operation.confirmation(now));
+  }
+
+  /// Adds the final check, and the gaps at a virtual IP.
+  private Plan withChecks(Plan plan) {
+    if (plan.steps().isEmpty()) {
+      return plan;
+    }
+    ClusterState state = state();
+    Plan checked =
+        new CheckSchedule(plan, state, Applications.nodeNames(session.spec())).withFinalCheck();
+    if (checked.steps().size() > plan.steps().size()) {
+      endpoint = EndpointSurvey.of(session, state, plan.steps());
+    }
+    return checked
+        .withImpacts(
+            endpoint.virtualIp().map(it -> EndpointImpact.of(plan, state, it)).orElse(List.of()))
+        // The run repeats the survey, so it contacts these hosts too.
+        .contacting(session.fleet().opened());
   }
 
   private static Plan refused(Rotation rotation) {
@@ -149,6 +172,7 @@ final class ClusterTarget<F> extends Target {
     Optional<Watch> watch = Watching.begin(session, plan, state);
     Event.RunResult result;
     try (LiveProbes probes = new LiveProbes(cluster, session.forks());
+        RunChecks checks = RunChecks.of(session, plan, state, policy, endpoint, operator);
         Applications applications =
             new Applications(session, plan, state, policy, settings.probes())) {
       WorkFactory works =
@@ -161,7 +185,9 @@ final class ClusterTarget<F> extends Target {
               RequiredServers.down(plan, state),
               this::proxy,
               operation.backupKey(),
-              applications.engine());
+              applications.engine(),
+              checks.checks(),
+              endpoint.handovers(session, plan, state, policy));
       RecordedRun.Means means =
           new RecordedRun.Means(
               session.fleet(),
@@ -184,6 +210,19 @@ final class ClusterTarget<F> extends Target {
           default -> Next.apply();
         };
     return new Outcome(run.prove(session, result, watch.map(Watch::felt), next), operator);
+  }
+
+  @Override
+  boolean hasUnverifiedChange(Operator operator) {
+    return BaselineStore.in(session.cluster().api()).load(RunChecks.command(operator)).isPresent();
+  }
+
+  @Override
+  String verifyEarlierChange(Plan plan, Operator operator) {
+    EndpointSurvey behind = EndpointSurvey.of(session, state(), List.of());
+    try (RunChecks checks = RunChecks.of(session, plan, state(), policy, behind, operator)) {
+      return checks.checks().verifyAtEnd((_, _, _) -> {});
+    }
   }
 
   private Duration latency() {

@@ -4,6 +4,7 @@ import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.step.Action;
 import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Handling;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.run.Event;
 import io.kubegraft.run.Runner.HostEnd;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// From how each host and step ended to how the run did, and to the exit code.
 public final class Results {
@@ -26,6 +28,12 @@ public final class Results {
     List<String> unfinished = new ArrayList<>();
     List<String> behind = new ArrayList<>();
     boolean done = false;
+    // The final check's host may have no other step.
+    Set<String> changed =
+        plan.steps().stream()
+            .filter(step -> step.part().phase() != Phase.RECHECK)
+            .map(Step::host)
+            .collect(Collectors.toSet());
     boolean news = hasNews(plan, undone);
     for (var end : ends.entrySet()) {
       String host = end.getKey();
@@ -52,7 +60,7 @@ public final class Results {
       } else if (!all && news) {
         behind.add(host);
       }
-      done |= all || (newcomer && serves) || out;
+      done |= (all && changed.contains(host)) || (newcomer && serves) || out;
     }
     Event.Outcome outcome;
     if (ends.containsValue(HostEnd.INTERRUPTED)) {

@@ -33,6 +33,18 @@ public abstract sealed class Target implements AutoCloseable permits ClusterTarg
   /// @param idle whether no step follows
   void removeLeftovers(boolean idle) {}
 
+  /// Whether an earlier run of this command ended before the cluster checks had passed.
+  boolean hasUnverifiedChange(Operator operator) {
+    return false;
+  }
+
+  /// Runs those checks. It is called behind the lock, for a plan without steps.
+  ///
+  /// @return the result, for the operator
+  String verifyEarlierChange(Plan plan, Operator operator) {
+    throw new IllegalStateException("only a cluster with an API is checked");
+  }
+
   /// Runs the steps, and reads the cluster once more.
   abstract Outcome run(
       RecordedRun run, Plan plan, RunLock lock, RunSettings settings, Operator operator);

@@ -22,12 +22,14 @@ final class Watching {
     if (!plan.isWatched()) {
       return Optional.empty();
     }
-    return Optional.of(
+    Watch watch =
         begin(
             session,
             RequiredServers.apiServers(plan, state),
             state,
-            RequiredServers.deadMembers(plan)));
+            RequiredServers.deadMembers(plan));
+    state.settings().controlPlaneEndpoint().ifPresent(watch::measureEndpoint);
+    return Optional.of(watch);
   }
 
   /// Clears what the watch of a run has left that was killed: whatever a watch finds there of its

@@ -109,7 +109,7 @@ final class Effects {
             host.taints.remove(Grafting.TAINT);
             host.labels.remove(RoleChange.LABEL);
           });
-      case Action.Recheck _ -> List.of();
+      case Action.Recheck _, Action.CheckCluster _ -> List.of();
       case Reconfigure action ->
           List.of(() -> {
             if (action.store() == Store.HOST && action.subject().isServer()) {

@@ -27,17 +27,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "verify",
     description = {
-      "Smoke-test nodes: pod networking, DNS and API access.",
+      "Smoke-test nodes, and check that the cluster works.",
       "A pod on each node resolves a name and connects to the API and to pods on other"
           + " nodes, including with a full-size packet. Every API server connects to the kubelet."
-          + " The pods are deleted afterwards."
+          + " The pods are deleted afterwards.",
+      "It also runs the cluster checks of a disruptive run: tokens, logs, aggregated APIs, webhooks,"
+          + " the endpoint, the scheduler, the controller manager, leases, DNS and workloads."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:no node is worse than its peers (a check that fails on all nodes is only a note)",
       "3:invalid inventory or command line; no host was contacted",
-      "4:a node failed, the cluster can't be read or rejects the pods, or a run is active",
+      "4:a node or the control plane failed, the cluster can't be read or rejects the pods, or a run is active",
       "129, 130, 143:interrupted (terminal closed, Ctrl-C, SIGTERM)"
     },
     footerHeading = "%nExamples:%n",

@@ -7,6 +7,13 @@ import java.net.URI;
 public final class UrlHost {
   private UrlHost() {}
 
+  /// The URL of a `controlPlaneEndpoint`, whose port is optional.
+  public static URI ofEndpoint(String endpoint) {
+    boolean bareIpv6 = !endpoint.startsWith("[") && endpoint.split(":", -1).length > 2;
+    String authority = bareIpv6 ? "[" + endpoint + "]" : endpoint;
+    return URI.create("https://" + authority + (authority.matches(".*:\\d+") ? "" : ":6443"));
+  }
+
   /// Empty if the URL has none.
   public static String of(URI url) {
     String host = url.getHost() == null ? "" : url.getHost();

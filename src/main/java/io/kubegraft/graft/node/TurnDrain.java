@@ -9,6 +9,7 @@ import io.kubegraft.plan.step.TurnAction;
 import io.kubegraft.plan.step.TurnGoal;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
+import io.kubegraft.view.run.Progress;
 
 /// Drains a node for its turn. If that fails it takes pods again before the next node's turn:
 /// otherwise one budget with a pod on every node would leave all of them cordoned and empty.
@@ -20,7 +21,7 @@ public final class TurnDrain implements Work {
 
   public TurnDrain(KubeApi api, WorkloadGate gate, TurnAction.Drain action) {
     this.node = action.nodeName();
-    this.reboots = action.goal().equals(TurnGoal.REBOOT);
+    this.reboots = action.goal().equals(new TurnGoal.Reboot());
     this.drain =
         new DrainNode(
             api, gate, new RemovalAction.Drain(node, action.eviction()), false, Next.none());

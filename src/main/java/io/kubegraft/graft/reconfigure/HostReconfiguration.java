@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,13 +77,15 @@ public final class HostReconfiguration {
             };
   }
 
-  public static Work work(LiveCluster cluster, Host host, Reconfigure action) {
+  /// @param checks runs the cluster checks, and throws on a regression
+  public static Work work(
+      LiveCluster cluster, Host host, Reconfigure action, Consumer<Work.Progress> checks) {
     return Work.of(progress -> {
       try {
         return action.store().isConfigMap()
-            ? new MapReconfiguration(cluster.api(), action).apply(progress)
+            ? new MapReconfiguration(cluster.api(), action).apply(checks, progress)
             : new HostReconfiguration(cluster, host, action, read(cluster.api(), host, action))
-                .apply(progress);
+                .apply(checks, progress);
       } catch (IllegalArgumentException e) {
         throw new StepException(
             Code.RECONFIGURE, host.name() + ": " + e.getMessage(), Next.applyWith("--plan"), e);
@@ -158,7 +161,7 @@ public final class HostReconfiguration {
     return edits.stream().map(Edit::to).toList();
   }
 
-  private String apply(Work.Progress progress) {
+  private String apply(Consumer<Work.Progress> checks, Work.Progress progress) {
     if (original.config().unconfirmed()) {
       Refusal refusal = Reconfigure.unconfirmed(host.name());
       throw new StepException(refusal.code(), refusal.what(), refusal.next());
@@ -182,6 +185,10 @@ public final class HostReconfiguration {
       write(Ledger.PATH, ledger);
       values().forEach(this::setOnNode);
       await(values(), edited, false, progress);
+      Rollback.failureOf(() -> checks.accept(progress))
+          .ifPresent(why -> {
+            throw rolledBack(why, this::restoreNode, checks, progress);
+          });
       return "changed " + variables();
     }
     component.prepare(edits, progress);
@@ -203,14 +210,20 @@ public final class HostReconfiguration {
                 write(Ledger.PATH, ledger);
                 component.load(edited);
                 await(values(), edited, false, progress);
+                component.afterStart(progress);
+                checks.accept(progress);
                 timer.confirm();
               })
           .ifPresent(why -> {
-            throw rolledBack(why, timer, progress);
+            throw rolledBack(why, timer::rollBack, checks, progress);
           });
     }
-    component.afterStart(progress);
     return "changed " + variables();
+  }
+
+  private void restoreNode() {
+    edits.stream().map(Edit::undo).forEach(this::setOnNode);
+    write(Ledger.PATH, Ledger.in(original.config()).text());
   }
 
   private String ledgerWith(List<Edit> made) {
@@ -220,17 +233,19 @@ public final class HostReconfiguration {
         .text();
   }
 
-  private StepException rolledBack(String why, RollbackTimer timer, Work.Progress progress) {
+  private StepException rolledBack(
+      String why, Runnable restore, Consumer<Work.Progress> checks, Work.Progress progress) {
     String log = component.log().map(text -> Rollback.log(() -> text)).orElse("");
     progress.at("rolling back");
     String result =
         Rollback.to(
             "the old settings",
             () -> {
-              timer.rollBack();
+              restore.run();
               return Rollback.failureOf(() -> {
                 await(edits.stream().map(Edit::undo).toList(), original, true, progress);
                 component.afterStart(progress);
+                checks.accept(progress);
               });
             });
     return new StepException(

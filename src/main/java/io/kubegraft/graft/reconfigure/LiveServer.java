@@ -189,6 +189,8 @@ final class LiveServer implements LiveComponent {
       components.restartControllerManager(progress);
     }
     components.awaitStable(List.of(StaticPod.CONTROLLER_MANAGER), progress);
+    // A rollback restarts the API server once more.
+    controllerPids = new StaticPod(host, StaticPod.CONTROLLER_MANAGER).pids();
   }
 
   private static Optional<String> unhealthy(String name, Health health) {

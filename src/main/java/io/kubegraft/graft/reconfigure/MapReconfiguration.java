@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Changes a ConfigMap, and has its pods load it. Until they have, kubegraft's own ConfigMap keeps
@@ -49,7 +50,7 @@ public record MapReconfiguration(KubeApi api, Reconfigure action) {
         .collect(Collectors.toSet());
   }
 
-  String apply(Work.Progress progress) {
+  String apply(Consumer<Work.Progress> checks, Work.Progress progress) {
     String name = action.store().configMap();
     SettingsApi settings = api.settingsApi();
     ConfigFiles original = new ConfigFiles(action.store(), read(api, List.of(action.store())));
@@ -80,7 +81,11 @@ public record MapReconfiguration(KubeApi api, Reconfigure action) {
     String old = record.getOrDefault(name + OLD_TEXT, before);
     replace(before, after);
     AddonPods pods = new AddonPods(api, action.store(), progress);
-    Optional<String> failure = Rollback.failureOf(() -> pods.tryOut(written, after.equals(old)));
+    Optional<String> failure =
+        Rollback.failureOf(() -> {
+          pods.tryOut(written, after.equals(old));
+          checks.accept(progress);
+        });
     if (failure.isPresent()) {
       String result =
           Rollback.to(
@@ -98,7 +103,7 @@ public record MapReconfiguration(KubeApi api, Reconfigure action) {
                 Optional<String> again =
                     Rollback.failureOf(() -> pods.tryOut(api.time().instant(), true));
                 finish();
-                return again;
+                return again.or(() -> Rollback.failureOf(() -> checks.accept(progress)));
               });
       throw new StepException(
           Code.RECONFIGURE,

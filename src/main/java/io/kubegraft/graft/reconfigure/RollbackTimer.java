@@ -1,14 +1,14 @@
 package io.kubegraft.graft.reconfigure;
 
+import io.kubegraft.graft.step.Heartbeat;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /// A systemd timer that restores a host's files. kubegraft keeps extending it, so a slow start is
 /// not rolled back, but a killed run or a lost connection is.
@@ -16,11 +16,10 @@ final class RollbackTimer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration HEARTBEAT = Duration.ofSeconds(15);
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final System.Logger LOG = System.getLogger(RollbackTimer.class.getName());
 
   private final Host host;
   private final String token = UUID.randomUUID().toString();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private Optional<Heartbeat> heartbeat = Optional.empty();
 
   private RollbackTimer(Host host) {
     this.host = host;
@@ -42,22 +41,10 @@ final class RollbackTimer implements AutoCloseable {
             .arguments(List.copyOf(paths))
             .then("arm " + TIMEOUT.toSeconds() + " \"$rollback\" \"$@\""),
         LIMIT);
-    Thread.ofVirtual().start(timer::keepExtending);
+    Script extend = timer.script("extend the rollback timer").then("extend");
+    timer.heartbeat =
+        Optional.of(new Heartbeat(HEARTBEAT, true, () -> host.must(extend, HEARTBEAT)));
     return timer;
-  }
-
-  private void keepExtending() {
-    try {
-      while (!closed.await(HEARTBEAT.toSeconds(), TimeUnit.SECONDS)) {
-        try {
-          host.must(script("extend the rollback timer").then("extend"), HEARTBEAT);
-        } catch (RemoteException e) {
-          LOG.log(System.Logger.Level.INFO, "{0}: {1}", host.name(), e.getMessage());
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /// @throws RemoteException if the host has already rolled back
@@ -75,7 +62,7 @@ final class RollbackTimer implements AutoCloseable {
   /// Lets the timer expire, unless the change was confirmed or rolled back.
   @Override
   public void close() {
-    closed.countDown();
+    heartbeat.ifPresent(Heartbeat::close);
   }
 
   private Script script(String title) {

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.rolling.PodState;
 import io.kubegraft.graft.rolling.WorkloadGate.Hold;
 import io.kubegraft.graft.step.Components;
+import io.kubegraft.graft.step.DelegatingWork;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -92,12 +93,7 @@ public final class RollingEngine {
             || step.restartsComponents())) {
       return work;
     }
-    return new Work() {
-      @Override
-      public boolean check() {
-        return work.check();
-      }
-
+    return new DelegatingWork(work) {
       @Override
       public boolean awaitTurn(Progress progress) {
         return !joins && admit(step, false, progress);
@@ -113,16 +109,6 @@ public final class RollingEngine {
           new Components(host).awaitStable(List.of(Components.KUBELET), progress);
         }
         return done;
-      }
-
-      @Override
-      public void verify(Progress progress) {
-        work.verify(progress);
-      }
-
-      @Override
-      public boolean onlyWaits() {
-        return work.onlyWaits();
       }
     };
   }

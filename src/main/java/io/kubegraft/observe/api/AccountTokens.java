@@ -8,6 +8,8 @@ import io.kubegraft.observe.call.Digests;
 import io.kubegraft.problem.Next;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -55,6 +57,28 @@ public final class AccountTokens {
 
   /// The key with which this API server signs.
   public String signing() {
+    return keyOf(request(List.of("kubegraft"), Duration.ofMinutes(10)));
+  }
+
+  /// A token that is only kept in memory.
+  public record Issued(String value, List<String> audiences, Instant expires) {
+    @Override
+    public String toString() {
+      return "a token for " + audiences;
+    }
+  }
+
+  /// @param audiences empty for the API server's own, which pods get
+  public Issued issue(List<String> audiences) {
+    String token = request(audiences, Duration.ofHours(1));
+    JsonNode claims = part(token, 1);
+    return new Issued(
+        token,
+        claims.path("aud").valueStream().map(JsonNode::asText).toList(),
+        Instant.ofEpochSecond(claims.path("exp").asLong()));
+  }
+
+  private String request(List<String> audiences, Duration lifetime) {
     String answer =
         client.raw(
             "/api/v1/namespaces/kube-system/serviceaccounts/default/token",
@@ -62,8 +86,8 @@ public final class AccountTokens {
             Map.of(
                 "apiVersion", "authentication.k8s.io/v1",
                 "kind", "TokenRequest",
-                "spec", Map.of("audiences", List.of("kubegraft"), "expirationSeconds", 600)));
-    return keyOf(json(answer).at("/status/token").asText());
+                "spec", Map.of("audiences", audiences, "expirationSeconds", lifetime.toSeconds())));
+    return json(Objects.requireNonNullElse(answer, "")).at("/status/token").asText();
   }
 
   public List<Stored> stored() {
@@ -93,9 +117,13 @@ public final class AccountTokens {
   }
 
   private static String keyOf(String token) {
-    return json(decoded(token.split("\\.", -1)[0].replace('-', '+').replace('_', '/')))
-        .path("kid")
-        .asText();
+    return part(token, 0).path("kid").asText();
+  }
+
+  private static JsonNode part(String token, int index) {
+    String[] parts = token.split("\\.", -1);
+    return json(
+        index < parts.length ? decoded(parts[index].replace('-', '+').replace('_', '/')) : "");
   }
 
   private static String decoded(String base64) {

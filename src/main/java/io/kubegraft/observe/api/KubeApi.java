@@ -239,6 +239,10 @@ public final class KubeApi implements AutoCloseable {
         Optional.ofNullable(lease.getSpec().getRenewTime()).map(ZonedDateTime::toInstant));
   }
 
+  public CheckReads checkReads() {
+    return new CheckReads(client, quick, time);
+  }
+
   public Leases leases() {
     return new Leases(atOnce);
   }

@@ -100,6 +100,27 @@ public final class TrialPods {
         });
   }
 
+  /// The same for a pod that fits no node, so only the scheduler reacts to it.
+  public Optional<String> createUnschedulable(String name, String image) {
+    return create(
+        name, "", image, spec -> spec.setNodeSelector(Map.of("kubegraft.io/no-node", "")));
+  }
+
+  /// Empty if there is no such pod.
+  public Optional<Boolean> schedulerReacted(String name) {
+    return Optional.ofNullable(once.pods().inNamespace(NAMESPACE).withName(name).get())
+        .map(pod ->
+            pod.getStatus() != null
+                && FromApi.orEmpty(pod.getStatus().getConditions()).stream()
+                    .anyMatch(condition -> "PodScheduled".equals(condition.getType())));
+  }
+
+  /// Whether the controller manager has started a pod's Job; empty if there is no such Job.
+  public Optional<Boolean> jobStarted(String name) {
+    return Optional.ofNullable(once.batch().v1().jobs().inNamespace(NAMESPACE).withName(name).get())
+        .map(job -> job.getStatus() != null && job.getStatus().getStartTime() != null);
+  }
+
   private Optional<String> create(
       String name, String node, String image, Consumer<PodSpec> change) {
     // Not as its controller: the Job would let go of a pod that it has not made.

@@ -10,7 +10,7 @@ import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.remove.RemovalFindings;
 import io.kubegraft.plan.replace.Rejoin;
 import io.kubegraft.plan.step.Note;
-import io.kubegraft.plan.step.Reconfigure;
+import io.kubegraft.plan.step.SettingsHint;
 import io.kubegraft.problem.Next;
 import io.kubegraft.session.ClusterOperation;
 import io.kubegraft.session.Session;
@@ -71,7 +71,7 @@ public record GrowAndRejoin(Grow grow) implements ClusterOperation<GrowAndRejoin
             .orElseGet(() -> grow.plan(spec, found.now()));
     return found.otherSettings().isEmpty()
         ? growth
-        : growth.with(new Note(Reconfigure.hint(found.otherSettings())));
+        : growth.with(new Note(SettingsHint.of(found.otherSettings())));
   }
 
   @Override

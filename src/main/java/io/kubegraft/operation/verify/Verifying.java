@@ -1,6 +1,10 @@
 package io.kubegraft.operation.verify;
 
+import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.checks.CheckResult;
+import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.cluster.node.Node;
+import io.kubegraft.graft.checks.LiveChecks;
 import io.kubegraft.graft.trial.LiveProbes;
 import io.kubegraft.graft.trial.ManyTrials;
 import io.kubegraft.graft.trial.Probes.Party;
@@ -30,8 +34,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// `kubegraft verify`: the trial, for nodes in service. It holds the cluster's lock: a run would
-/// change the nodes under it, and whoever has the lock may delete the pods of killed trials.
+/// `kubegraft verify`: the smoke test for nodes in service, and the cluster checks. It holds the
+/// cluster's lock: a run would change the nodes under it, and whoever has the lock may delete the
+/// pods of killed trials.
 public final class Verifying {
   /// Progress is told for every so many nodes.
   private static final int TOLD = 100;
@@ -68,9 +73,7 @@ public final class Verifying {
             .map(this::party);
     List<String> untried =
         all.stream().map(Node::name).filter(it -> hosts.isEmpty() && !names.contains(it)).toList();
-    return locked(asked, sibling)
-        .map(
-            verdict -> new Verification(asked.stream().map(Node::name).toList(), verdict, untried));
+    return locked(asked, sibling, untried);
   }
 
   /// A group may have hosts that are no nodes, such as etcd's.
@@ -93,7 +96,8 @@ public final class Verifying {
     }
   }
 
-  private Optional<Verdict> locked(List<Node> asked, Optional<Party> sibling) {
+  private Optional<Verification> locked(
+      List<Node> asked, Optional<Party> sibling, List<String> untried) {
 
     try (Interruption interruption = new Interruption();
         RunLock _ = Locking.acquire(api, Change.holder("verify"));
@@ -101,13 +105,37 @@ public final class Verifying {
       api.trialPods().deleteAll();
       interruption.stops(Thread.currentThread());
       try {
-        return Optional.of(tried(probes, asked, sibling));
+        Verdict verdict = tried(probes, asked, sibling);
+        return Optional.of(
+            new Verification(
+                asked.stream().map(Node::name).toList(), verdict, untried, clusterChecks()));
       } catch (ProblemException e) {
         if (Thread.interrupted()) {
           return Optional.empty();
         }
         throw new RefusedException(e.code(), String.valueOf(e.getMessage()), e.next());
       }
+    }
+  }
+
+  private List<CheckResult> clusterChecks() {
+    ClusterState state = session.cluster().read();
+    Map<String, String> nodeNames = session.spec().nodeNames();
+    // The smoke test already reports an API server that is down.
+    Set<String> down =
+        state.api().servers().stream()
+            .filter(server -> !server.ready().isHealthy())
+            .map(ApiServer::node)
+            .collect(Collectors.toSet());
+    try (LiveChecks checks =
+        new LiveChecks(
+            session.cluster(),
+            session.fleet(),
+            host -> nodeNames.getOrDefault(host, host),
+            state,
+            Optional.empty(),
+            _ -> false)) {
+      return checks.onDemand(down);
     }
   }
 

@@ -109,11 +109,15 @@ public final class Renewal {
               "control plane or etcd certificates have expired: that needs another plan",
               Next.kubegraft("certs renew")));
     }
-    // The holder of a lease last: so the lease changes hands only once.
+    // The holders of a lease and of the virtual IP go last, so each changes hands only once.
     List<String> hosts =
         survey.hosts().keySet().stream()
             .sorted(
-                Comparator.comparing(host -> found.leaders().contains(survey.of(host).hostname())))
+                Comparator.comparing((String host) ->
+                        state
+                            .api()
+                            .holdsVirtualIp(spec.host(host).map(HostSpec::nodeName).orElse(host)))
+                    .thenComparing(host -> found.leaders().contains(survey.of(host).hostname())))
             .toList();
     List<Step> spread =
         wanted

@@ -348,6 +348,11 @@ public final class Rounds {
         .filter(host -> admission.isCore(host) == core && takesPart(host))
         .sorted(
             Comparator.comparing((String host) -> !signers.contains(host))
+                .thenComparing(host ->
+                    found
+                        .state()
+                        .api()
+                        .holdsVirtualIp(spec.host(host).map(HostSpec::nodeName).orElse(host)))
                 .thenComparing(host -> found.leaders().contains(survey.of(host).hostname())))
         .forEach(host ->
             rotating

@@ -158,7 +158,8 @@ public final class ApiServers {
             newControlPlanes.stream().map(Graft::host))
         .filter(host -> scope.covers(host.name()))
         .sorted(
-            Comparator.comparing((HostSpec host) -> host.name().equals(coordinator))
+            Comparator.comparing((HostSpec host) -> state.api().holdsVirtualIp(host.nodeName()))
+                .thenComparing(host -> host.name().equals(coordinator))
                 .thenComparing(HostSpec::name))
         .toList();
   }

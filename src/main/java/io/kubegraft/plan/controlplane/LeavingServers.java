@@ -57,7 +57,8 @@ public final class LeavingServers {
         Newcomers.liveControlPlanes(beforeAndAfter.spec(), after).stream()
             .filter(host -> EtcdEndpoints.serversDiffer(host, beforeAndAfter.before(), urls))
             .sorted(
-                Comparator.comparing((HostSpec host) -> host.name().equals(coordinator))
+                Comparator.comparing((HostSpec host) -> after.api().holdsVirtualIp(host.nodeName()))
+                    .thenComparing(host -> host.name().equals(coordinator))
                     .thenComparing(HostSpec::name))
             .toList();
     boolean onlyOne =

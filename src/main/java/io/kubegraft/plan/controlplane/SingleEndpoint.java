@@ -43,7 +43,7 @@ public final class SingleEndpoint {
   /// The one node to which a name or address leads.
   ///
   /// @param addresses to which it leads, if it is a name
-  private static Optional<Node> behind(String host, List<String> addresses, ClusterState state) {
+  public static Optional<Node> behind(String host, List<String> addresses, ClusterState state) {
     return state.nodes().stream()
         .filter(Node::controlPlane)
         .filter(node ->

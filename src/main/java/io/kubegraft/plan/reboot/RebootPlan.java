@@ -90,6 +90,7 @@ public final class RebootPlan {
         RebootHosts.concerned(spec, state, wanted, found.marks()).stream()
             .sorted(
                 Comparator.comparing((HostSpec host) -> !hosts.isCore(host))
+                    .thenComparing(host -> state.api().holdsVirtualIp(host.nodeName()))
                     .thenComparing(
                         host -> hosts.member(host).filter(EtcdMember::leader).isPresent())
                     .thenComparing(HostSpec::name, NameOrder.COUNTED))
@@ -188,13 +189,14 @@ public final class RebootPlan {
                 new Scope.Accepted(false, false, wanted.daemonSets())))
         .ifPresent(refusals::add);
     state.nodes().stream()
-        .filter(node -> !TurnGoal.of(node).orElse(TurnGoal.REBOOT).equals(TurnGoal.REBOOT))
+        .filter(
+            node -> !TurnGoal.of(node).orElse(new TurnGoal.Reboot()).equals(new TurnGoal.Reboot()))
         .findFirst()
         .ifPresent(node ->
             refusals.add(
                 new Refusal(
                     Code.REBOOT,
-                    (TurnGoal.of(node).orElseThrow().equals(TurnGoal.RECONFIGURE)
+                    (TurnGoal.of(node).orElseThrow().equals(new TurnGoal.Reconfiguration())
                             ? "the reconfiguration"
                             : "the upgrade")
                         + " of node "
@@ -269,7 +271,7 @@ public final class RebootPlan {
           List.of(
               section.add(
                   name,
-                  new TurnAction.Cordon(host.nodeName(), TurnGoal.REBOOT),
+                  new TurnAction.Cordon(host.nodeName(), new TurnGoal.Reboot()),
                   "its pods must not return before it is ready",
                   last));
     }
@@ -279,7 +281,7 @@ public final class RebootPlan {
           List.of(
               section.add(
                   name,
-                  new TurnAction.Drain(host.nodeName(), TurnGoal.REBOOT, wanted.eviction()),
+                  new TurnAction.Drain(host.nodeName(), new TurnGoal.Reboot(), wanted.eviction()),
                   pods.isEmpty()
                       ? Disruption.none()
                       : new Disruption.Evicts(PodInfo.workloads(pods), name),
@@ -329,7 +331,7 @@ public final class RebootPlan {
         host.name(),
         new TurnAction.Uncordon(
             host.nodeName(),
-            TurnGoal.REBOOT,
+            new TurnGoal.Reboot(),
             broken,
             wanted.daemonSets().stream().sorted().toList(),
             trial),

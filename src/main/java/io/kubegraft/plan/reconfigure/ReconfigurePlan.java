@@ -239,7 +239,7 @@ public final class ReconfigurePlan {
     return host.settings()
         .node()
         .filter(it ->
-            TurnGoal.of(it).filter(TurnGoal.RECONFIGURE::equals).isPresent()
+            TurnGoal.of(it).filter(TurnGoal.Reconfiguration.class::isInstance).isPresent()
                 || it.labels().containsKey(TurnAction.DRAINED))
         .isPresent();
   }
@@ -257,7 +257,7 @@ public final class ReconfigurePlan {
         next(
             phase,
             host.name(),
-            new TurnAction.Cordon(node, TurnGoal.RECONFIGURE),
+            new TurnAction.Cordon(node, new TurnGoal.Reconfiguration()),
             Disruption.none(),
             "its pods must not return before it is ready");
       }
@@ -265,7 +265,7 @@ public final class ReconfigurePlan {
       next(
           phase,
           host.name(),
-          new TurnAction.Drain(node, TurnGoal.RECONFIGURE, request.eviction()),
+          new TurnAction.Drain(node, new TurnGoal.Reconfiguration(), request.eviction()),
           pods.isEmpty()
               ? Disruption.none()
               : new Disruption.Evicts(PodInfo.workloads(pods), host.name()),
@@ -290,7 +290,7 @@ public final class ReconfigurePlan {
           host.name(),
           new TurnAction.Uncordon(
               node,
-              TurnGoal.RECONFIGURE,
+              new TurnGoal.Reconfiguration(),
               BrokenDaemonSets.everywhere(state),
               List.of(),
               NodeTrial.SKIPPED),
@@ -378,7 +378,7 @@ public final class ReconfigurePlan {
           .nodes()
           .forEach(node ->
               TurnGoal.of(node)
-                  .filter(it -> !it.equals(TurnGoal.RECONFIGURE))
+                  .filter(it -> !(it instanceof TurnGoal.Reconfiguration))
                   .ifPresent(turn ->
                       refusals.add(
                           new Refusal(

@@ -133,12 +133,7 @@ final class PredictedState {
 
   private ClusterState state() {
     return new ClusterState(
-        new ClusterState.Api(
-            state.api().coordinator(),
-            state.api().version(),
-            state.api().ready(),
-            state.api().silent(),
-            List.copyOf(servers.values())),
+        state.api().withServers(List.copyOf(servers.values())),
         settings,
         new EtcdState(state.etcd().clusterIds(), members, state.etcd().without(finished).health()),
         List.copyOf(nodes.values()),

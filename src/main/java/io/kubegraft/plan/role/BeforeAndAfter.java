@@ -56,15 +56,13 @@ public record BeforeAndAfter(
             .collect(Collectors.toSet());
     ClusterState rest =
         new ClusterState(
-            new ClusterState.Api(
-                state.api().coordinator(),
-                state.api().version(),
-                state.api().ready(),
-                state.api().silent(),
-                state.api().servers().stream()
-                    .filter(server -> !nodes.contains(server.node()))
-                    .map(server -> asking(server, going))
-                    .toList()),
+            state
+                .api()
+                .withServers(
+                    state.api().servers().stream()
+                        .filter(server -> !nodes.contains(server.node()))
+                        .map(server -> asking(server, going))
+                        .toList()),
             state.settings(),
             state.etcd().afterRemovalOf(members),
             state.nodes().stream().filter(node -> !nodes.contains(node.name())).toList(),

@@ -5,6 +5,7 @@ import io.kubegraft.cluster.controlplane.EndpointUse;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.SingleEndpoint;
+import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Impact;
 import io.kubegraft.plan.step.Step;
@@ -39,14 +40,16 @@ public final class ApiImpact {
     if (state.api().servers().size() == 1 && plan.newcomers().isEmpty()) {
       return List.of(impact("down while the only API server restarts"));
     }
+    // Even if the nodes use local proxies, an operator's kubeconfig has the endpoint.
+    String endpoint = state.settings().controlPlaneEndpoint().orElse("");
     return use
         .get()
-        .flatMap(it -> SingleEndpoint.node(state, it))
+        .flatMap(it -> SingleEndpoint.behind(HostPort.host(endpoint), it.addresses(), state))
         .filter(node -> restarted.contains(node.name()))
         .map(node ->
             impact(
                 "down for the clients of %s, which points only to %s, while that API server restarts"
-                    .formatted(state.settings().controlPlaneEndpoint().orElse(""), node.name())))
+                    .formatted(endpoint, node.name())))
         .stream()
         .toList();
   }
@@ -56,6 +59,6 @@ public final class ApiImpact {
   }
 
   public static Impact impact(String what) {
-    return new Impact(Impact.Kind.API, "default/kubernetes", "the Kubernetes API is " + what);
+    return new Impact(Impact.Kind.API, Impact.API, "the Kubernetes API is " + what);
   }
 }

@@ -45,6 +45,7 @@ public record HostSettings(
                 desired.apply(it.host).stream().filter(value -> it.has(value.subject())).toList()))
         .sorted(
             Comparator.comparing(HostSettings::isCore)
+                .thenComparing(it -> state.api().holdsVirtualIp(it.host().nodeName()))
                 .thenComparing(it -> it.name().equals(state.api().coordinator()))
                 .thenComparing(HostSettings::name, NameOrder.COUNTED))
         .toList();

@@ -44,6 +44,7 @@ public sealed interface Action
         Action.OwnName,
         Action.AddLocalProxy,
         Action.Recheck,
+        Action.CheckCluster,
         BackupAction,
         RebootAction,
         StoreAction,
@@ -767,6 +768,29 @@ public sealed interface Action
       return approve
           ? "approve the kubelet's serving certificate request, if it names only this host"
           : "find the kubelet's serving certificate request, and show how to approve it";
+    }
+  }
+
+  /// The last step of a disruptive run.
+  ///
+  /// @param invalidatesTokens whether the run does so on purpose
+  record CheckCluster(boolean invalidatesTokens) implements Action {
+    @Override
+    public Handling handling() {
+      return new Handling(
+              "check-cluster",
+              Handling.Lane.OPEN,
+              IF_IT_DISRUPTS,
+              WITHOUT_WATCH,
+              UPDATES_HOST,
+              List.of(new Verifies(), new ChangesNothing()))
+          .usually(2);
+    }
+
+    @Override
+    public String inWords() {
+      return "check that whatever worked in the cluster before still works"
+          + (invalidatesTokens ? ", except tokens that the dropped key has signed" : "");
     }
   }
 

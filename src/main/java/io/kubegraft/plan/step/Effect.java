@@ -69,7 +69,10 @@ public sealed interface Effect {
   /// @param names without the file extension
   record ChangesManifests(List<String> names) implements Effect {}
 
-  record ChangesSettings() implements Effect {}
+  /// @param live whether something that runs uses them; otherwise they only serve later joins and
+  ///   upgrades
+  /// @param rollback whether they undo an earlier change
+  record ChangesSettings(boolean live, boolean rollback) implements Effect {}
 
   /// Changes something that all nodes depend on, such as cluster DNS or a CA.
   record AffectsAllNodes() implements Effect {}

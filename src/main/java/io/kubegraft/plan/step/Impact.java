@@ -8,6 +8,9 @@ import java.util.Locale;
 /// @param name `namespace/name` of a workload, or of another object that is affected
 /// @param what one phrase, the same for all names that it applies to
 public record Impact(Kind kind, String name, String what) {
+  /// The name of the Kubernetes API, here and for `--accept-downtime`.
+  public static final String API = "default/kubernetes";
+
   /// In the order in which they are shown.
   public enum Kind {
     /// The Kubernetes API is unavailable.

@@ -20,13 +20,6 @@ public record Reconfigure(Store store, String nodeName, List<Edit> edits, String
     implements Action {
   public static final Next FIX = Next.words("fix or remove that variable").thenApply();
 
-  /// The line of `plan` and `status` about variables that differ.
-  public static String hint(List<String> variables) {
-    return "the cluster differs from the inventory in "
-        + Many.names(variables)
-        + "; see `kubegraft reconfigure --plan`";
-  }
-
   public static Refusal unconfirmed(String host) {
     return new Refusal(
         Code.RECONFIGURE,
@@ -84,7 +77,9 @@ public record Reconfigure(Store store, String nodeName, List<Edit> edits, String
   }
 
   private List<Effect> declaredEffects() {
-    Effect settings = new Effect.ChangesSettings();
+    boolean live =
+        store != Store.KUBEADM_FILE && store != Store.KUBEADM_MAP && store != Store.KUBELET_MAP;
+    Effect settings = new Effect.ChangesSettings(live, change.isEmpty());
     return switch (store) {
       case HOST ->
           subject().isServer()

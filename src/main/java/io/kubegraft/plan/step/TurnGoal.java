@@ -9,9 +9,6 @@ import java.util.stream.Stream;
 /// Why a node is cordoned. It is stored in the label {@link TurnAction#LABEL}, so another command
 /// can name the one that finishes the turn.
 public sealed interface TurnGoal {
-  TurnGoal REBOOT = new Reboot();
-  TurnGoal RECONFIGURE = new Reconfiguration();
-
   /// @param version such as `v1.36.3`
   record Upgrade(String version) implements TurnGoal {}
 
@@ -23,7 +20,7 @@ public sealed interface TurnGoal {
   static Optional<TurnGoal> of(Node node) {
     return Optional.ofNullable(node.labels().get(TurnAction.LABEL))
         .map(label ->
-            Stream.of(REBOOT, RECONFIGURE)
+            Stream.<TurnGoal>of(new Reboot(), new Reconfiguration())
                 .filter(goal -> goal.label().equals(label))
                 .findFirst()
                 .orElse(new Upgrade(label)));

@@ -89,11 +89,12 @@ public final class LiveHosts {
         .toList();
   }
 
-  /// Control planes first; of these the coordinator last.
+  /// Control planes first; of these the coordinator, and then the virtual IP's holder, last.
   public List<HostSpec> inTurn(Collection<HostSpec> hosts) {
     return hosts.stream()
         .sorted(
             Comparator.comparing((HostSpec host) -> !isControlPlane(host))
+                .thenComparing(host -> state.api().holdsVirtualIp(host.nodeName()))
                 .thenComparing(host -> host.name().equals(state.api().coordinator()))
                 .thenComparing(HostSpec::name))
         .toList();

@@ -20,6 +20,7 @@ import io.kubegraft.view.text.Page;
 import io.kubegraft.view.text.Table;
 import io.kubegraft.view.text.Times;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -68,15 +69,24 @@ final class ControlPlaneProofText {
                 && etcd.map(state -> Drifts.etcdServers(server, state).isEmpty()).orElse(true));
   }
 
-  /// One line for the clients with failover, and for any server that failed without a restart.
+  /// One line for the control plane endpoint, the clients with failover, and any server that failed
+  /// without a restart.
   static String requests(Availability felt) {
-    return Stream.concat(
+    Stream<String> endpoint =
+        felt.controlPlaneEndpoint().stream()
+            .map(it ->
+                failed(it) + (failures(it) == 0 ? "" : ", longest gap " + stall(it.longestGap())));
+    Stream<Felt> others =
+        Stream.concat(
             felt.clients().stream(),
-            felt.endpoints().stream().filter(it -> it.change() == Change.NONE && failures(it) > 0))
-        .map(it ->
-            "%s: %d of %d failed"
-                .formatted(it.name(), failures(it), it.reads().requests() + it.writes().requests()))
+            felt.endpoints().stream().filter(it -> it.change() == Change.NONE && failures(it) > 0));
+    return Stream.concat(endpoint, others.map(ControlPlaneProofText::failed))
         .collect(Collectors.joining("; "));
+  }
+
+  private static String failed(Felt felt) {
+    return "%s: %d of %d failed"
+        .formatted(felt.name(), failures(felt), felt.reads().requests() + felt.writes().requests());
   }
 
   private static long failures(Felt felt) {
@@ -145,15 +155,14 @@ final class ControlPlaneProofText {
             "WRITES",
             "FAILED",
             "STALL");
-    felt.endpoints().forEach(each -> row(table, each));
-    felt.clients().forEach(each -> row(table, each));
+    List<Felt> rows = new ArrayList<>(felt.controlPlaneEndpoint().stream().toList());
+    rows.addAll(felt.endpoints());
+    rows.addAll(felt.clients());
+    rows.forEach(each -> row(table, each));
     List<String> lines = table.within(look.width());
     page.line(look.bold(lines.getFirst()));
     int number = 1;
-    for (Felt each : felt.endpoints()) {
-      page.line(painted(each, lines.get(number++)));
-    }
-    for (Felt each : felt.clients()) {
+    for (Felt each : rows) {
       page.line(painted(each, lines.get(number++)));
     }
     page.paragraph(
@@ -252,6 +261,7 @@ final class ControlPlaneProofText {
         .felt()
         .ifPresent(felt -> {
           ObjectNode into = node.putObject("felt");
+          felt.controlPlaneEndpoint().ifPresent(it -> into.set("controlPlaneEndpoint", felt(it)));
           into.put("watchedMillis", felt.watched().toMillis());
           ArrayNode endpoints = into.putArray("endpoints");
           felt.endpoints()

@@ -20,7 +20,7 @@ import io.kubegraft.plan.grow.NodeDiagnosis;
 import io.kubegraft.plan.role.Grafting;
 import io.kubegraft.plan.role.StagedHosts;
 import io.kubegraft.plan.step.Many;
-import io.kubegraft.plan.step.Reconfigure;
+import io.kubegraft.plan.step.SettingsHint;
 import io.kubegraft.plan.step.Sizes;
 import io.kubegraft.problem.Next;
 import io.kubegraft.view.text.Columns;
@@ -188,7 +188,7 @@ public final class StatusText {
             page.fact("Rotation", it.inWords() + "; `kubegraft " + it.command() + "` resumes it"));
     StagedHosts.inWords(status.staged()).forEach(line -> page.fact("Staged", line));
     if (!status.otherSettings().isEmpty()) {
-      page.fact("Settings", Reconfigure.hint(status.otherSettings()));
+      page.fact("Settings", SettingsHint.of(status.otherSettings()));
     }
     silent(cluster.api().silent());
 

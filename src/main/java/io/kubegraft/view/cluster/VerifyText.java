@@ -2,6 +2,7 @@ package io.kubegraft.view.cluster;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kubegraft.cluster.checks.CheckResult;
 import io.kubegraft.plan.trial.Attempt;
 import io.kubegraft.plan.trial.Attempt.Kind;
 import io.kubegraft.plan.trial.Verdict;
@@ -52,8 +53,9 @@ public final class VerifyText {
     if (!verdict.faults().isEmpty() || !verdict.notes().isEmpty() || !found.untried().isEmpty()) {
       page.gap();
     }
+    checks(found, page, look);
     String all = Names.count(found.nodes().size(), "node");
-    if (!found.passed()) {
+    if (!verdict.faults().isEmpty()) {
       page.paragraph(
           "", "", failed.size() + " of " + all + " failed: " + Names.few(failed), look::red);
       page.next("", new Problem(Code.TRIAL, "", next(found)));
@@ -68,7 +70,29 @@ public final class VerifyText {
               + " NetworkPolicy may deny them, or they fail on all nodes.",
           look::yellow);
     }
+    if (verdict.faults().isEmpty() && !found.passed()) {
+      page.line(look.red("The control plane does not work."));
+      page.next("", Next.kubectl("-n kube-system get pods -o wide").then(Next.kubegraft("verify")));
+    }
     return page.text();
+  }
+
+  private static void checks(Verification found, Page page, Look look) {
+    List<CheckResult> failures = found.controlPlaneFailures();
+    List<CheckResult> notes =
+        found.checks().stream()
+            .filter(it -> it.isWorthReporting() && !failures.contains(it))
+            .toList();
+    failures.forEach(it -> page.problem(look.red("✘"), it.inWords()));
+    notes.stream().limit(ALL_ROWS).forEach(it -> page.problem(look.yellow("!"), it.inWords()));
+    if (notes.size() > ALL_ROWS) {
+      page.line("… and " + (notes.size() - ALL_ROWS) + " more; see -o json");
+    }
+    long passed =
+        found.checks().stream().filter(it -> it.status() == CheckResult.Status.PASSED).count();
+    page.line(
+        "%d of %d cluster checks passed."
+            .formatted(passed, passed + failures.size() + notes.size()));
   }
 
   private static Next next(Verification found) {
@@ -138,6 +162,23 @@ public final class VerifyText {
       }
       json.put("works", attempt.works());
       attempt.failure().ifPresent(why -> json.put("why", why));
+    }
+    ArrayNode checks = root.putArray("checks");
+    for (CheckResult result : found.checks()) {
+      if (result.status() == CheckResult.Status.NOT_APPLICABLE) {
+        continue;
+      }
+      checks
+          .addObject()
+          .put("kind", result.check().kind().id())
+          .put("via", result.check().via())
+          .put("target", result.check().target())
+          .put(
+              "result",
+              !result.isProblem()
+                  ? "passed"
+                  : result.status() == CheckResult.Status.UNKNOWN ? "unknown" : "failed")
+          .put("why", result.detail());
     }
     return Json.document(root);
   }

@@ -45,6 +45,9 @@ public final class JsonView implements Progress {
   /// What clients felt for a moment, as a journal keeps it. Short, for there are many.
   public static String line(Instant at, Availability moment) {
     ObjectNode node = node("felt", at).put("lastedMillis", moment.watched().toMillis());
+    moment
+        .controlPlaneEndpoint()
+        .ifPresent(it -> felt(node.putArray("controlPlaneEndpoint"), List.of(it)));
     felt(node.putArray("servers"), moment.endpoints());
     felt(node.putArray("clients"), moment.clients());
     if (moment.leaderChanges() > 0) {

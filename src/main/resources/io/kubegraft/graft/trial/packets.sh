@@ -32,7 +32,7 @@ tcp() {
 
 connect() { echo "$1 $(tcp "$2" "$3")"; }
 
-# $1 is a query for the API's Service, in octal escapes. dd makes one datagram of it; busybox's only if ibs and obs differ.
+# $1 is a query in octal escapes, and $2 another key for its result. dd makes one datagram of it; busybox's only if ibs and obs differ.
 dns() {
   local said=$'no nameserver in its resolv.conf' header=()
   for _ in ${resolver:+1 2}; do
@@ -48,7 +48,7 @@ dns() {
     said=$(reason "$(grep -v 'records\|copied\|^Terminated' <<<"$said" | head -n 1)")
   done
   echo "resolver $resolver"
-  echo "dns $said"
+  echo "${2:-dns} $said"
 }
 
 # The largest packet that the pod sends to an address. Cilium puts it into the route, and leaves the link's larger.

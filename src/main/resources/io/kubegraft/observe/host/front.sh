@@ -23,6 +23,9 @@ front() (
     if [ "$(systemctl is-active $program.service 2>/dev/null)" = active ]; then
       package_of $program
       if [ $program = keepalived ] && keepalived -v 2>&1 | grep -q '^Keepalived v1\.'; then echo 'frontold keepalived'; fi
+    elif [ $program = keepalived ] && systemctl is-active --quiet kubegraft-virtual-ip.timer 2>/dev/null; then
+      # A run that was killed has stopped it, and that timer starts it again.
+      package_of $program
     elif [ ! -e /etc/kubernetes/manifests/$program.yaml ] && [ ! -e /etc/kubernetes/manifests/$program.yml ]; then
       continue
     fi
