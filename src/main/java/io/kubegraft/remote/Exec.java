@@ -61,6 +61,7 @@ final class Exec {
   private final Optional<InputStream> input;
   private final Optional<OutputStream> sink;
   private final Deadline deadline;
+  private final StallTimer stall;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final Sinks.Tail errors = new Sinks.Tail(STDERR_TAIL);
   private final Sinks.Whole whole =
@@ -79,7 +80,8 @@ final class Exec {
       String script,
       Optional<InputStream> input,
       Optional<OutputStream> sink,
-      Deadline deadline) {
+      Deadline deadline,
+      StallTimer stall) {
     this.target = target;
     this.passwords = passwords;
     this.as = as;
@@ -88,6 +90,7 @@ final class Exec {
     this.input = input;
     this.sink = sink;
     this.deadline = deadline;
+    this.stall = stall;
     this.errorFilter =
         new Sinks.AfterMarker(Launch.READY, errors, () -> events.add(new Event.Ready()));
   }
@@ -180,14 +183,7 @@ final class Exec {
       send(channel);
     }
     while (!closed || !drained) {
-      Event event = events.poll(deadline.nanos(), TimeUnit.NANOSECONDS);
-      switch (event) {
-        case null ->
-            throw late(
-                channel.exitStatus().isPresent()
-                    ? " (it has exited, but a background process keeps its output open)"
-                    : "",
-                null);
+      switch (nextEvent(channel)) {
         case Event.Ready() -> {
           ready = true;
           password(passwords::right);
@@ -232,6 +228,31 @@ final class Exec {
       }
     }
     return result(channel, ready);
+  }
+
+  private Event nextEvent(RunningCommand channel) throws InterruptedException {
+    while (true) {
+      Event event = events.poll(stall.nextCheck(deadline).nanos(), TimeUnit.NANOSECONDS);
+      if (event != null) {
+        return event;
+      }
+      if (deadline.passed()) {
+        throw late(
+            channel.exitStatus().isPresent()
+                ? " (it has exited, but a background process keeps its output open)"
+                : "",
+            null);
+      }
+      Optional<Deadline> stalled = stall.expired();
+      if (stalled.isPresent()) {
+        throw target.problem(
+            RemoteException.Kind.DEADLINE,
+            "`%s` was stopped: the transfer made no progress for %s"
+                .formatted(title, stalled.get().said()),
+            Next.on(target.label(), "df -h; journalctl -p err -n 20")
+                .as("if they show nothing, check the network"));
+      }
+    }
   }
 
   private Result result(RunningCommand channel, boolean ready) {
@@ -287,6 +308,7 @@ final class Exec {
     byte[] piece = new byte[PIECE];
     while (true) {
       int n;
+      stall.pause();
       try {
         n = from.readNBytes(piece, 0, piece.length);
       } catch (IOException e) {
@@ -294,15 +316,19 @@ final class Exec {
         return;
       }
       OutputStream to = channel.stdin();
+      stall.awaitData();
       to.write((n + "\n").getBytes(US_ASCII));
-      if (n > 0) {
-        to.write(piece, 0, n);
+      // A slow line needs longer than the stall limit for a whole piece.
+      for (int at = 0; at < n; at += BUFFER) {
+        to.write(piece, at, Math.min(BUFFER, n - at));
+        stall.awaitData();
       }
       if (n < piece.length) {
         if (n > 0) {
           to.write("0\n".getBytes(US_ASCII));
         }
         to.flush();
+        stall.awaitProcessing();
         return;
       }
     }
@@ -323,12 +349,22 @@ final class Exec {
           var filter = new Sinks.AfterMarker(Launch.READY, to, () -> {});
           byte[] buffer = new byte[BUFFER];
           InputStream from = channel.stdout();
+          long received = 0;
+          stall.awaitProcessing();
           for (int n = from.read(buffer); n >= 0; n = from.read(buffer)) {
+            stall.pause();
             try {
               filter.write(buffer, 0, n);
             } catch (IOException e) {
               events.add(new Event.Unwanted(e));
               return;
+            }
+            received += n;
+            // The first bytes are a login's greeting and the ready marker, not the script's output.
+            if (received < BUFFER) {
+              stall.awaitProcessing();
+            } else {
+              stall.awaitData();
             }
           }
           events.add(new Event.Drained());

@@ -67,11 +67,18 @@ public interface Host {
 
   /// Runs a script with `input` as its standard input (the script itself comes another way), for as
   /// much data as there is. The deadline is for the whole; the output is kept as {@link #run} does.
+  /// It also fails when the host accepts no data for 60 s.
   Output feed(String script, InputStream input, Duration deadline);
 
   /// Runs a script and copies its standard output to `sink` as it comes. In the answer `stdout` is
   /// empty.
   Output drain(String script, OutputStream sink, Duration deadline);
+
+  /// Like {@link #drain}, for a script that sends a file. It also fails when the data stops for 60
+  /// s.
+  default Output download(String script, OutputStream sink, Duration deadline) {
+    return drain(script, sink, deadline);
+  }
 
   /// Opens a local port on 127.0.0.1 that leads to `address:port` as seen from the host. It
   /// outlives a lost connection: the next one through it connects again.

@@ -85,4 +85,9 @@ public final class Relay implements Host {
   public Output drain(String script, OutputStream sink, Duration deadline) {
     return host.drain(script, sink, deadline);
   }
+
+  @Override
+  public Output download(String script, OutputStream sink, Duration deadline) {
+    return host.download(script, sink, deadline);
+  }
 }

@@ -52,24 +52,37 @@ final class SshHost implements Host {
 
   @Override
   public Output run(String script, Duration limit) {
-    return call(script, Optional.empty(), Optional.empty(), Deadline.in(limit));
+    return call(script, Optional.empty(), Optional.empty(), limit, StallTimer.none());
   }
 
   @Override
   public Output feed(String script, InputStream input, Duration limit) {
-    return call(script, Optional.of(input), Optional.empty(), Deadline.in(limit));
+    return call(
+        script, Optional.of(input), Optional.empty(), limit, StallTimer.of(StallTimer.LIMIT));
   }
 
   @Override
   public Output drain(String script, OutputStream sink, Duration limit) {
-    return call(script, Optional.empty(), Optional.of(sink), Deadline.in(limit));
+    return call(script, Optional.empty(), Optional.of(sink), limit, StallTimer.none());
+  }
+
+  @Override
+  public Output download(String script, OutputStream sink, Duration limit) {
+    return call(
+        script, Optional.empty(), Optional.of(sink), limit, StallTimer.of(StallTimer.LIMIT));
   }
 
   @Override
   public Optional<byte[]> read(String path) {
     String script = FileScripts.read(path);
     Exec.Result result =
-        exec(root(), script, Optional.empty(), Optional.empty(), Deadline.in(FILE_DEADLINE));
+        exec(
+            root(),
+            script,
+            Optional.empty(),
+            Optional.empty(),
+            Deadline.in(FILE_DEADLINE),
+            StallTimer.none());
     return switch (result.exit()) {
       case 0 -> Optional.of(result.stdout().bytes());
       case FileScripts.MISSING -> Optional.empty();
@@ -156,12 +169,17 @@ final class SshHost implements Host {
             script,
             Optional.empty(),
             Optional.empty(),
-            Deadline.in(limit)));
+            Deadline.in(limit),
+            StallTimer.none()));
   }
 
-  private Output call(
-      String script, Optional<InputStream> input, Optional<OutputStream> sink, Deadline deadline) {
-    return output(script, exec(root(), script, input, sink, deadline));
+  Output call(
+      String script,
+      Optional<InputStream> input,
+      Optional<OutputStream> sink,
+      Duration limit,
+      StallTimer stall) {
+    return output(script, exec(root(), script, input, sink, Deadline.in(limit), stall));
   }
 
   private static Output output(String script, Exec.Result result) {
@@ -183,7 +201,8 @@ final class SshHost implements Host {
       String script,
       Optional<InputStream> input,
       Optional<OutputStream> sink,
-      Deadline deadline) {
+      Deadline deadline,
+      StallTimer stall) {
     Link open = link.get();
     Target target = open.target();
     boolean mine = false;
@@ -200,7 +219,7 @@ final class SshHost implements Host {
               Next.none());
         }
         try {
-          var exec = new Exec(target, open.passwords(), as, script, input, sink, deadline);
+          var exec = new Exec(target, open.passwords(), as, script, input, sink, deadline, stall);
           return target.isLocal() ? exec.runLocally() : exec.run(open.session(deadline));
         } catch (Exec.NoRoom full) {
           // MaxSessions is lower there than usual: wait for one of the others to end.

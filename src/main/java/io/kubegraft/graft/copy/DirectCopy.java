@@ -125,7 +125,7 @@ final class DirectCopy {
                         .text(),
                     flow.sink(),
                     Copy.LIMIT));
-        if (!flow.begins(sender, toConnect)) {
+        if (!flow.begins(sender, Standstill.LIMIT.multipliedBy(2), toConnect)) {
           throw new NoWay("%s could not connect to %s:%d".formatted(from.name(), listens, port));
         }
         // A receiver that fails ends the connection, and with it the sender. The other way round it

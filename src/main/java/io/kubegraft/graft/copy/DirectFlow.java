@@ -93,8 +93,15 @@ final class DirectFlow implements Standstill.Flow {
   }
 
   /// Whether more goes out than a greeting, within this time from the sender's first word on.
-  synchronized boolean begins(Future<?> sender, Duration limit) throws InterruptedException {
+  ///
+  /// @param toStart how long the sender may take for its first report
+  synchronized boolean begins(Future<?> sender, Duration toStart, Duration limit)
+      throws InterruptedException {
+    Deadline start = Deadline.in(toStart);
     while (at < GREETING && sent < 0 && !sender.isDone()) {
+      if (firstReport == 0 && start.passed()) {
+        return false;
+      }
       if (firstReport != 0
           && Clock.SYSTEM.nanos() - firstReport > TimeLimits.stretched(limit).toNanos()) {
         return false;

@@ -139,7 +139,7 @@ public final class NodeRelease {
   private Source sent(String opening) {
     return sink -> {
       Output output =
-          host.drain(
+          host.download(
               "# send a file of the release\nset -e\n" + opening + "sha256sum <&4 >&2\ncat <&5\n",
               sink,
               LIMIT);

@@ -29,7 +29,7 @@ import java.util.function.LongConsumer;
 ///
 /// Each file is compared with its checksum before it leaves.
 public final class ReleaseSending implements Work {
-  /// A slow line is no failure; a lost one ends the connection.
+  /// A slow line is no failure. {@link Host#feed} detects one that has stalled.
   private static final Duration LIMIT = Duration.ofHours(6);
 
   private static final Duration TO_NAME = Duration.ofMinutes(1);
