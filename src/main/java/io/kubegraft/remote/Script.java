@@ -54,6 +54,12 @@ public final class Script {
     return this;
   }
 
+  /// A variable that the script's commands inherit.
+  public Script export(String variable, String value) {
+    values.append("export ");
+    return with(variable, value);
+  }
+
   /// In seconds, stretched by {@link TimeLimits}.
   public Script with(String variable, Duration limit) {
     return with(variable, Math.max(1, TimeLimits.stretched(limit).toSeconds()));

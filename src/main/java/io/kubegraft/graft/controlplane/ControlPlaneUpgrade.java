@@ -8,6 +8,8 @@ import io.kubegraft.cluster.controlplane.KubeadmPermission;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.upgrade.RunningVersions;
 import io.kubegraft.graft.join.KubeadmOutput;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.NeededImages;
 import io.kubegraft.graft.step.SoleManifests;
 import io.kubegraft.graft.step.StaticPod;
@@ -142,7 +144,7 @@ public final class ControlPlaneUpgrade implements Work {
         progress.at("kubeadm upgrade");
         StaticPod server = new StaticPod(host, StaticPod.API_SERVER);
         int port = new ApiServerManifest(host.name(), server.manifest(Code.UPGRADE).text()).port();
-        server.whileChangedBy(this::upgrade, port, KUBEADM_LIMIT);
+        server.whileChangedBy(() -> upgrade(progress), port, KUBEADM_LIMIT);
       }
     } finally {
       showing.interrupt();
@@ -188,16 +190,16 @@ public final class ControlPlaneUpgrade implements Work {
 
   /// A kubeadm reads no configuration that names a version two minors older than itself, so a
   /// borrowed one is shown the new version beforehand.
-  private void upgrade() {
+  private void upgrade(Progress progress) {
     String before = api.settings().kubernetesVersion();
     if (!action.borrowsKubeadm() || before.equals(action.version())) {
       catchUp(before);
-      kubeadm();
+      kubeadm(progress);
       return;
     }
     configure(action.version());
     try {
-      kubeadm();
+      kubeadm(progress);
     } catch (StepException failure) {
       try {
         if (api.releases().read().controlPlanes().values().stream()
@@ -241,7 +243,7 @@ public final class ControlPlaneUpgrade implements Work {
         });
   }
 
-  private void kubeadm() {
+  private void kubeadm(Progress progress) {
     Optional<String> own = KubeadmPatches.folderOn(host);
     List<String> skipped = action.first() ? undoingPhases() : List.of();
     if (skipped.contains(KubeadmPermission.OF_TOKENS) && bindsApiServers()) {
@@ -249,7 +251,7 @@ public final class ControlPlaneUpgrade implements Work {
     }
     try (PodProxies.Patches patches =
         PodProxies.on(host).asPatchesOn(host, own, KeptKubeletConfig.asPatch(host))) {
-      kubeadm(patches.folder().or(() -> own), skipped);
+      kubeadm(patches.folder().or(() -> own), skipped, progress);
     }
     if (skipped.contains(KubeadmPermission.OF_KUBEADM_CONFIG)) {
       configure(action.version());
@@ -277,12 +279,14 @@ public final class ControlPlaneUpgrade implements Work {
         .ok();
   }
 
-  private void kubeadm(Optional<String> patches, List<String> skipped) {
+  private void kubeadm(Optional<String> patches, List<String> skipped, Progress progress) {
     List<String> words =
         action.first() ? List.of("apply", action.version(), "--yes") : List.of("node");
     String command = action.kubeadm() + " upgrade " + String.join(" ", words);
+    // Nothing is required, so kubeadm is never stopped: it must get to its own rollback.
+    Diagnosis diagnosis = Diagnosis.of(host, Scope.STATIC_PODS);
     Output output =
-        host.run(
+        diagnosis.runKubeadm(
             Script.of("kubeadm upgrade", "graft/controlplane/kubeadm-upgrade.sh")
                 .with("folder", UpgradeAction.folder(action.version()))
                 .with("kubeadm", action.kubeadm())
@@ -294,14 +298,20 @@ public final class ControlPlaneUpgrade implements Work {
                 .arguments(
                     Stream.concat(words.stream(), patches.map("--patches="::concat).stream())
                         .toList()),
-            LIMIT);
+            LIMIT,
+            () -> "kubeadm upgrade",
+            progress);
     LOG.log(System.Logger.Level.INFO, "{0}: {1}\n{2}", host.name(), command, output.stdout());
     if (!output.ok()) {
       throw new StepException(
           Code.UPGRADE,
-          "%s: `%s` failed (exit status %s)\n%s"
+          "%s: `%s` failed (exit status %s)%s\n%s"
               .formatted(
-                  host.name(), command, output.exit(), KubeadmOutput.reasonFirst(output.stdout())),
+                  host.name(),
+                  command,
+                  output.exit(),
+                  diagnosis.explanation(),
+                  KubeadmOutput.reasonFirst(output.stdout())),
           Next.on(host.name(), "tail -n 30 /var/log/pods/kube-system_kube-*/*/*.log")
               .as("shows the log of what did not start")
               .thenApply());
@@ -310,6 +320,7 @@ public final class ControlPlaneUpgrade implements Work {
 
   private void await(Progress progress) {
     new Waiting(SHOWN_LIMIT, PAUSE, progress)
+        .diagnosing(Diagnosis.of(host, Scope.STATIC_PODS))
         .until(
             this::missing,
             Code.UPGRADE,
@@ -320,6 +331,7 @@ public final class ControlPlaneUpgrade implements Work {
   public void verify(Progress progress) {
     await(progress);
     new Waiting(SHOWN_LIMIT, PAUSE, progress)
+        .diagnosing(Diagnosis.of(host, Scope.NODE))
         .until(
             () ->
                 api.nodes()

@@ -9,6 +9,8 @@ import io.kubegraft.graft.join.JoinConfig;
 import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.join.Registration;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.KubeconfigFile;
 import io.kubegraft.graft.step.Processes;
 import io.kubegraft.graft.step.StaticPod;
@@ -25,7 +27,6 @@ import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.FileMode;
 import io.kubegraft.remote.Host;
-import io.kubegraft.remote.RemoteException;
 import io.kubegraft.remote.Script;
 import io.kubegraft.time.Deadline;
 import java.net.URI;
@@ -35,8 +36,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -233,37 +232,19 @@ public final class JoinControlPlaneNode implements Work {
                 newcomer,
                 patches.folder().map(config::patchedFrom).orElse(config).pullingNothing(),
                 token)) {
-      use.accept(new KubeadmJoin(newcomer, token, config.takesPatches() ? "" : proxy.exports()));
+      use.accept(
+          new KubeadmJoin(newcomer, token, config.takesPatches() ? "" : proxy.exports(), progress));
     }
   }
 
   void join(KubeadmJoin kubeadm, String option, Progress progress) {
     member.ifPresent(it -> it.demandRoom(action.nodeName()));
     progress.at("kubeadm join");
-    CountDownLatch ended = new CountDownLatch(1);
-    member.ifPresent(it -> Thread.startVirtualThread(() -> tell(it, ended, progress)));
+
     try {
-      kubeadm.run(List.of(), option);
+      kubeadm.run(List.of(), () -> member.flatMap(JoiningMember::standing), option);
     } catch (StepException e) {
       throw member.map(it -> it.after(e)).orElse(e);
-    } finally {
-      ended.countDown();
-    }
-  }
-
-  /// kubeadm is silent until its end. This is never interrupted: that could close the journal.
-  private static void tell(JoiningMember member, CountDownLatch ended, Progress progress) {
-    try {
-      while (!ended.await(2, TimeUnit.SECONDS)) {
-        member
-            .standing()
-            .filter(_ -> ended.getCount() > 0)
-            .ifPresent(words -> progress.at("kubeadm join: " + words));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (RemoteException e) {
-      // Nothing depends on it, and the join tells of a lost connection itself.
     }
   }
 
@@ -343,6 +324,7 @@ public final class JoinControlPlaneNode implements Work {
     progress.at("waiting for its API server");
     try {
       new Waiting(READY_LIMIT, PAUSE, progress)
+          .diagnosing(Diagnosis.of(newcomer, Scope.STATIC_PODS).require(Diagnosis.CONTROL_PLANE))
           .until(
               () -> {
                 Health ready = planes.readyOn(newcomer, port);

@@ -2,6 +2,8 @@ package io.kubegraft.graft.join;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.node.SigningRequest;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -42,6 +44,7 @@ public final class NodeArrival {
     progress.at("waiting for its kubelet to register Node " + nodeName);
     try {
       new Waiting(limit, PAUSE, progress)
+          .diagnosing(Diagnosis.of(newcomer, Scope.STATIC_PODS).require(Diagnosis.KUBELET))
           .until(
               () ->
                   api.nodes().named(nodeName).isPresent()

@@ -2,6 +2,8 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.host.DnsClient;
 import io.kubegraft.cluster.host.Reach;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.Reachability;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
@@ -156,6 +158,7 @@ public final class FinishHost implements Work {
     try {
       new Waiting(DNS_LIMIT, Duration.ofSeconds(1), progress)
           .eager()
+          .diagnosing(Diagnosis.of(newcomer, Scope.NODE).require(Diagnosis.KUBELET))
           .until(() -> orTrial(dnsIsAway(endpoint, next), progress), Code.NODE_FILE, Next.none());
     } catch (StepException e) {
       if (e.code() != Code.NODE_FILE) {
@@ -217,6 +220,7 @@ public final class FinishHost implements Work {
         });
     new Waiting(lookUpLimit, Duration.ofSeconds(1), progress)
         .eager()
+        .diagnosing(Diagnosis.of(newcomer, Scope.NODE))
         .until(
             () ->
                 orTrial(dns.unresolved(), progress)

@@ -7,6 +7,8 @@ import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.join.NodeArrival;
 import io.kubegraft.graft.join.Registration;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Work;
 import io.kubegraft.observe.api.KubeApi;
@@ -87,7 +89,7 @@ public final class JoinNode implements Work {
     try (BootstrapToken token = BootstrapToken.create(api, action.nodeName())) {
       try (JoinFile _ = JoinFile.write(newcomer, config, token)) {
         progress.at("kubeadm join");
-        join(token);
+        join(token, progress);
       }
     }
     arrival.await(progress);
@@ -97,23 +99,30 @@ public final class JoinNode implements Work {
 
   /// What an earlier try left (a running kubelet, its kubeconfigs, the CA) would make kubeadm
   /// refuse.
-  private void join(BootstrapToken token) {
+  private void join(BootstrapToken token, Progress progress) {
+    Diagnosis diagnosis = Diagnosis.of(newcomer, Scope.STATIC_PODS).require(Diagnosis.KUBELET);
     Output output =
-        newcomer.run(
+        diagnosis.runKubeadm(
             Script.of("kubeadm join", "graft/node/join.sh")
                 .with("config", JoinFile.PATH)
                 .with("ignored", String.join(",", action.ignored()))
                 .with("heading", KubeadmOutput.LOGS)
                 .with("seconds", Duration.ofSeconds(330)),
-            JOIN_LIMIT);
+            JOIN_LIMIT,
+            () -> "kubeadm join",
+            progress);
     String said = token.maskedIn(output.stdout());
     LOG.log(System.Logger.Level.INFO, "{0}: kubeadm join\n{1}", newcomer.name(), said);
     if (!output.ok()) {
       throw new StepException(
           Code.JOIN,
-          "%s: kubeadm join failed (exit status %s)\n%s\n%s"
+          "%s: kubeadm join failed (exit status %s)%s\n%s\n%s"
               .formatted(
-                  newcomer.name(), output.exit(), KubeadmOutput.reasonFirst(said), halfDone()),
+                  newcomer.name(),
+                  output.exit(),
+                  token.maskedIn(diagnosis.explanation()),
+                  KubeadmOutput.reasonFirst(said),
+                  halfDone()),
           Next.words("fix what it reports").thenApply());
     }
   }

@@ -2,6 +2,8 @@ package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.step.Components;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
@@ -76,6 +78,7 @@ public final class KubeletUpgrade implements Work {
     String before = api.nodes().named(action.nodeName()).map(Node::kubeletVersion).orElse("");
     // What is not well now would count against the new one, and then against the old one as well.
     new Waiting(limit, PAUSE, progress)
+        .diagnosing(Diagnosis.of(host, Scope.STATIC_PODS))
         .until(
             () ->
                 api.staticPods()
@@ -120,6 +123,7 @@ public final class KubeletUpgrade implements Work {
     }
     return new Waiting(limit, PAUSE, progress)
         .eager()
+        .diagnosing(Diagnosis.of(host, Scope.NODE).require(Diagnosis.CONTROL_PLANE))
         .timeout(() -> missing(version).or(() -> components.unstable(Components.KUBELET)), next());
   }
 

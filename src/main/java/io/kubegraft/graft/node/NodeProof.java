@@ -6,6 +6,8 @@ import io.kubegraft.graft.join.BootstrapToken;
 import io.kubegraft.graft.join.JoinFile;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.join.Registration;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
 import io.kubegraft.graft.step.Waiting;
@@ -109,12 +111,15 @@ public final class NodeProof implements Work {
 
   private void await(Duration limit, Progress progress, List<String> taints) {
     AtomicReference<Lack> last = new AtomicReference<>(NO_NODE);
+    Diagnosis diagnosis = Diagnosis.of(newcomer, Scope.NODE);
     try {
       new Waiting(limit, PAUSE, progress)
+          .diagnosing(diagnosis)
           .until(
               () -> {
                 Optional<Lack> lack = lack(taints);
                 lack.ifPresent(last::set);
+                diagnosis.require(required(last.get()));
                 return lack.map(what -> newcomer.name() + ": " + what.inWords());
               },
               Code.NODE_NOT_READY,
@@ -126,6 +131,18 @@ public final class NodeProof implements Work {
       throw new StepException(
           Code.NODE_NOT_READY, e.getMessage() + log(last.get()), next(last.get()), e);
     }
+  }
+
+  /// The kubelet, and the DaemonSets that are being waited for. Accepted ones are not among them.
+  private static List<String> required(Lack lack) {
+    List<String> required = new ArrayList<>(Diagnosis.KUBELET);
+    switch (lack) {
+      case Lack.NotReady(_, List<PodTrouble.Cause> causes) ->
+          causes.forEach(cause -> required.add(cause.daemonSet()));
+      case Lack.OfPod(PodTrouble.Cause cause) -> required.add(cause.daemonSet());
+      case Lack.OfNode _, Lack.OfTaint _ -> {}
+    }
+    return required;
   }
 
   /// What keeps the node from being proven.

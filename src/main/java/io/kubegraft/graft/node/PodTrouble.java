@@ -3,8 +3,10 @@ package io.kubegraft.graft.node;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.node.DaemonSet;
 import io.kubegraft.cluster.node.Node;
+import io.kubegraft.graft.step.LogCause;
 import io.kubegraft.observe.api.KubeApi;
 import io.kubegraft.observe.api.NodePods;
+import io.kubegraft.observe.api.Warnings;
 import io.kubegraft.observe.api.Warnings.Warning;
 import io.kubegraft.problem.Next;
 import io.kubegraft.time.Clock;
@@ -179,6 +181,42 @@ public final class PodTrouble {
       return api.warnings().newest(namespace(daemonSet), kind, name, since);
     } catch (KubernetesClientException e) {
       // Why it waits stays unknown; that it waits is told all the same.
+      return Optional.empty();
+    }
+  }
+
+  /// Why any pod is not ready, in one line, from up to three requests. Empty if it is ready or
+  /// gone, or if the API does not respond.
+  public Optional<String> whyNotReady(String namespace, String name) {
+    Warnings.UnreadyPod pod;
+    try {
+      pod = api.warnings().unreadyPod(namespace, name).orElse(null);
+    } catch (KubernetesClientException e) {
+      return Optional.empty();
+    }
+    if (pod == null) {
+      return Optional.empty();
+    }
+    // An event only says that a container has crashed or failed a probe; its log says why.
+    Optional<String> reason =
+        LogCause.of(pod.log())
+            .map(LogCause::line)
+            .or(() ->
+                pod.warning()
+                    .filter(it -> !pod.state().contains(it.message()))
+                    .map(Warning::inWords));
+    return Optional.of(
+        "pod %s/%s is not ready (%s)%s"
+            .formatted(namespace, name, pod.state(), reason.map(": "::concat).orElse("")));
+  }
+
+  /// The same for the first pod of a Deployment that is not ready.
+  public Optional<String> whyDeploymentWaits(String namespace, String name) {
+    try {
+      return api.warnings().unreadyPodsOf(namespace, name).stream()
+          .findFirst()
+          .flatMap(pod -> whyNotReady(namespace, pod));
+    } catch (KubernetesClientException e) {
       return Optional.empty();
     }
   }

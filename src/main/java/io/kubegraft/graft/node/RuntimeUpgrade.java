@@ -1,6 +1,8 @@
 package io.kubegraft.graft.node;
 
 import io.kubegraft.cluster.host.SettingsFiles;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.Rollback;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.UnitLog;
@@ -90,8 +92,7 @@ public final class RuntimeUpgrade implements Work {
               host.must(script("roll back containerd's binaries", "old_programs"), TO_CHANGE);
               return restarted(before, progress);
             });
-    throw failure(
-        "containerd " + action.to() + " did not start (" + failed.get() + ")", back + log);
+    throw failure("containerd " + action.to() + " did not start: " + failed.get(), back + log);
   }
 
   /// The plan has asked the same, unless the program does not run where the plan was made.
@@ -118,7 +119,9 @@ public final class RuntimeUpgrade implements Work {
   /// @return why it does not serve with that version
   private Optional<String> restarted(String version, Progress progress) {
     return host.run(script("restart containerd", "restart"), TO_CHANGE).ok()
-        ? new Waiting(limit, PAUSE, progress).timeout(() -> missing(version), next())
+        ? new Waiting(limit, PAUSE, progress)
+            .diagnosing(Diagnosis.of(host, Scope.SERVICES).require(List.of("containerd")))
+            .timeout(() -> missing(version), next())
         : Optional.of("containerd.service did not start");
   }
 

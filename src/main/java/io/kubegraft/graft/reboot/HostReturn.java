@@ -3,6 +3,8 @@ package io.kubegraft.graft.reboot;
 import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.cluster.host.RebootMark;
 import io.kubegraft.cluster.value.Health;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -33,6 +35,7 @@ public final class HostReturn {
   private final LiveCluster cluster;
   private final Host host;
   private final RebootAction.Duties duties;
+  private boolean booted;
 
   public HostReturn(LiveCluster cluster, Host host, RebootAction.Duties duties) {
     this.cluster = cluster;
@@ -52,11 +55,15 @@ public final class HostReturn {
   }
 
   String await(RebootMark mark, Progress progress) {
+    // Nothing is required: a late boot script may still fix the kubelet, for example with swapoff.
+    Diagnosis diagnosis = Diagnosis.of(host, Scope.NODE).onlyWhile(() -> booted);
     Waiting.exactly(Duration.ofSeconds(duties.seconds()), PAUSE, progress)
+        .diagnosing(diagnosis)
         .stillMissing(() -> missing(mark), Next.apply())
         .ifPresent(what -> {
           throw failure(
               "it is not back after " + duties.seconds() + " s (--boot-timeout): " + what,
+              diagnosis.explanation(),
               Next.on(host.name(), "systemctl --failed; journalctl -b -p err -n 30")
                   .as("or check its console"));
         });
@@ -68,6 +75,7 @@ public final class HostReturn {
   }
 
   private Optional<String> missing(RebootMark mark) {
+    booted = false;
     List<String> said;
     try {
       said =
@@ -95,6 +103,7 @@ public final class HostReturn {
     if (said.isEmpty() || said.getFirst().equals(mark.bootId())) {
       return Optional.of("it has not gone down yet");
     }
+    booted = true;
     if (said.contains("no-kubelet") && duties.node().isPresent()) {
       throw failure(
           "it has booted, but its kubelet has not started",
@@ -155,7 +164,13 @@ public final class HostReturn {
   }
 
   private StepException failure(String what, Next next) {
+    return failure(what, "", next);
+  }
+
+  private StepException failure(String what, String cause, Next next) {
     return new StepException(
-        Code.REBOOT, host.name() + ": " + what + ". No further wave is started", next.thenApply());
+        Code.REBOOT,
+        host.name() + ": " + what + ". No further wave is started" + cause,
+        next.thenApply());
   }
 }

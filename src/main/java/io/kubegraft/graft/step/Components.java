@@ -1,6 +1,7 @@
 package io.kubegraft.graft.step;
 
 import io.kubegraft.cluster.host.ComponentProcess;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.observe.host.UptimeProbe;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -100,6 +101,8 @@ public record Components(Host host) {
               .thenApply();
       Optional<String> failure =
           new Waiting(services ? SERVICE_LIMIT : POD_LIMIT, PAUSE, progress)
+              .diagnosing(
+                  Diagnosis.of(host, services ? Scope.SERVICES : Scope.STATIC_PODS).require(wanted))
               .timeout(
                   () -> {
                     running.keySet().removeAll(wanted);

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.step;
 
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.PodProcesses.Running;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.time.TimeLimits;
@@ -38,7 +39,10 @@ record PodRollout(
     if (!processes.endWhenClosed(old, limit)) {
       throw notApplied();
     }
-    new Waiting(limit, PAUSE, progress).until(() -> missing(text), server.code(), server.next());
+    new Waiting(limit, PAUSE, progress)
+        .diagnosing(
+            Diagnosis.of(processes.host(), Scope.STATIC_PODS).require(List.of(processes.name())))
+        .until(() -> missing(text), server.code(), server.next());
   }
 
   private StepException notApplied() {

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.step;
 
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.Work.Progress;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
@@ -86,6 +87,7 @@ public record StaticPod(Host host, String name) {
     file.change(text, this::end);
     if (ran) {
       new Waiting(BACK_OFF_LIMIT, PAUSE, progress)
+          .diagnosing(Diagnosis.of(host, Scope.STATIC_PODS))
           .until(
               () ->
                   pids().isEmpty()

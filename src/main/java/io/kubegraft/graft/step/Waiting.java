@@ -26,17 +26,28 @@ import java.util.regex.Pattern;
 /// @param pause between two looks
 /// @param progress told what is missing
 /// @param shortest the pause in the beginning; it grows with the time that has passed
-public record Waiting(Duration limit, Duration pause, Progress progress, Duration shortest) {
+public record Waiting(
+    Duration limit,
+    Duration pause,
+    Progress progress,
+    Duration shortest,
+    Optional<Diagnosis> diagnosis) {
   private static final int TOO_MANY_REQUESTS = 429;
   private static final Pattern ROLE = Pattern.compile("User \"[^\"]*\" cannot ");
 
   public Waiting(Duration limit, Duration pause, Progress progress) {
-    this(limit, pause, progress, pause);
+    this(limit, pause, progress, pause, Optional.empty());
   }
 
   /// For what is often over in a moment, and sometimes takes minutes.
   public Waiting eager() {
-    return new Waiting(limit, pause, progress, pause.dividedBy(5));
+    return new Waiting(limit, pause, progress, pause.dividedBy(5), diagnosis);
+  }
+
+  /// Names the cause of a long wait in the progress line and in the failure, and gives up early if
+  /// that cause can't heal.
+  public Waiting diagnosing(Diagnosis source) {
+    return new Waiting(limit, pause, progress, shortest, Optional.of(source));
   }
 
   /// No wait gets longer by more than a tenth, or by the shortest pause.
@@ -71,17 +82,25 @@ public record Waiting(Duration limit, Duration pause, Progress progress, Duratio
   ///
   /// @return that time ran out, and what was missing then
   public Optional<String> timeout(Supplier<Optional<String>> missing, Next next) {
-    return stillMissing(missing, next)
-        .map(what -> "timed out after " + TimeLimits.stretched(limit).toSeconds() + " s: " + what);
+    Optional<String> what = stillMissing(missing, next);
+    String prefix =
+        isHopeless() ? "" : "timed out after " + TimeLimits.stretched(limit).toSeconds() + " s: ";
+    return what.map(it -> prefix + it + diagnosis.map(Diagnosis::explanation).orElse(""));
+  }
+
+  private boolean isHopeless() {
+    return diagnosis.filter(Diagnosis::isPermanent).isPresent();
   }
 
   /// The same for a step that has its own words for it.
   public Optional<String> stillMissing(Supplier<Optional<String>> missing, Next next) {
     Deadline end = Deadline.in(limit);
     Optional<String> what = look(missing);
-    while (what.isPresent() && !end.passed()) {
+    while (what.isPresent() && !end.passed() && !isHopeless()) {
       Duration waited = end.total().minus(end.left());
-      progress.at("waiting: " + WaitReason.shown(what.orElseThrow(), waited));
+      String reason = WaitReason.shown(what.orElseThrow(), waited);
+      diagnosis.ifPresent(Diagnosis::update);
+      progress.at("waiting: " + diagnosis.map(it -> it.describe(reason)).orElse(reason));
       pause(pauseAfter(waited), "interrupted while waiting: " + what.orElseThrow(), next);
       what = look(missing);
     }

@@ -25,7 +25,11 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
   ///
   /// @param state its phase, and what a container of it waits for
   /// @param crashed the container that ended though it should run
-  public record Waiting(String pod, String state, Optional<String> crashed) {}
+  public record Waiting(String pod, String state, Optional<String> crashed) {
+    static Waiting of(Pod pod) {
+      return new Waiting(pod.getMetadata().getName(), NodePods.state(pod), NodePods.crashed(pod));
+    }
+  }
 
   static NodePods of(List<Pod> pods) {
     Set<String> ready = new TreeSet<>();
@@ -42,7 +46,7 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
             if (FromApi.isReady(pod)) {
               ready.add(name);
             } else {
-              waiting.put(name, new Waiting(pod.getMetadata().getName(), state(pod), crashed(pod)));
+              waiting.put(name, Waiting.of(pod));
             }
           });
     }
@@ -58,6 +62,13 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
 
   private static String state(Pod pod) {
     String phase = FromApi.text(pod.getStatus().getPhase());
+    String reason = FromApi.text(pod.getStatus().getReason());
+    if (!reason.isEmpty()) {
+      // The kubelet has rejected or evicted the pod.
+      return "%s, %s %s"
+          .formatted(phase, reason, ApiWords.firstLine(FromApi.text(pod.getStatus().getMessage())))
+          .strip();
+    }
     return containers(pod)
         .filter(status -> status.getState() != null && status.getState().getWaiting() != null)
         .filter(status -> !"PodInitializing".equals(status.getState().getWaiting().getReason()))
@@ -75,6 +86,15 @@ public record NodePods(Set<String> ready, Map<String, Waiting> waiting) {
             + (reason.contains("Image") && !image.isEmpty() ? " (" + image + ") " : " ")
             + message;
     return said.strip();
+  }
+
+  /// The first container that runs and is not ready.
+  static Optional<String> unreadyContainer(Pod pod) {
+    return containers(pod)
+        .filter(status -> status.getState() != null && status.getState().getRunning() != null)
+        .filter(status -> !Boolean.TRUE.equals(status.getReady()))
+        .map(ContainerStatus::getName)
+        .findFirst();
   }
 
   private static Optional<String> crashed(Pod pod) {

@@ -1,11 +1,14 @@
 package io.kubegraft.observe.api;
 
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.observe.call.ApiWords;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 /// API keeps them for an hour.
 public final class Warnings {
   private static final Pattern WEBHOOK = Pattern.compile("webhook \"([^\"]+)\"");
+
+  /// Enough to reach above a stack trace.
+  private static final int LOG_LINES = 500;
 
   private final KubernetesClient client;
 
@@ -58,6 +64,60 @@ public final class Warnings {
             new Warning(
                 FromApi.text(event.getReason()),
                 ApiWords.firstLine(FromApi.text(event.getMessage()))));
+  }
+
+  /// @param log the end of the log of its container that has crashed or is not ready
+  public record UnreadyPod(String state, Optional<Warning> warning, List<String> log) {}
+
+  /// Empty if the pod is ready or gone.
+  public Optional<UnreadyPod> unreadyPod(String namespace, String name) {
+    Pod pod = client.pods().inNamespace(namespace).withName(name).get();
+    if (pod == null || FromApi.isReady(pod)) {
+      return Optional.empty();
+    }
+    NodePods.Waiting waiting = NodePods.Waiting.of(pod);
+    Instant created =
+        instant(FromApi.text(pod.getMetadata().getCreationTimestamp())).orElse(Instant.MIN);
+    List<String> log =
+        waiting
+            .crashed()
+            .or(() -> NodePods.unreadyContainer(pod))
+            .map(container -> log(namespace, name, container, waiting.crashed().isPresent()))
+            .orElse(List.of());
+    return Optional.of(
+        new UnreadyPod(waiting.state(), newest(namespace, "Pod", name, created), log));
+  }
+
+  private List<String> log(String namespace, String pod, String container, boolean previous) {
+    try {
+      return FromApi.text(
+              client.raw(
+                  "/api/v1/namespaces/%s/pods/%s/log?container=%s&previous=%s&tailLines=%d"
+                      .formatted(namespace, pod, container, previous, LOG_LINES)))
+          .lines()
+          .toList();
+    } catch (KubernetesClientException e) {
+      // The kubelet may be down. The pod's state and events still say something.
+      return List.of();
+    }
+  }
+
+  /// The names of a Deployment's pods that are neither ready nor terminating.
+  public List<String> unreadyPodsOf(String namespace, String deployment) {
+    var found = client.apps().deployments().inNamespace(namespace).withName(deployment).get();
+    if (found == null) {
+      return List.of();
+    }
+    return client
+        .pods()
+        .inNamespace(namespace)
+        .withLabelSelector(found.getSpec().getSelector())
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> !FromApi.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null)
+        .map(pod -> pod.getMetadata().getName())
+        .toList();
   }
 
   /// Events of the older kind have a last time, those of the newer one a time and a series.

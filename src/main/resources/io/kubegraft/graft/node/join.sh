@@ -2,6 +2,7 @@
 # `kubeadm join` of a worker by the file $config, for $seconds at most. After a failure a log follows, below $heading.
 : "${config?}" "${ignored?}" "${heading?}" "${seconds?}"
 . ../../observe/host/runtime-kind.sh
+. ../step/log-filter.sh
 systemctl stop kubelet.service 2>/dev/null
 rm -f /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf \
   /var/lib/kubelet/pki/kubelet-client-*
@@ -13,6 +14,6 @@ timeout "$seconds" "$(kubeadm_program)" join --config "$config" --ignore-preflig
 code=$?
 if [ $code -ne 0 ]; then
   echo "$heading"
-  journalctl -u kubelet --since "@$began" -n 12 --no-pager -o cat 2>&1
+  journalctl -u kubelet --since "@$began" --no-pager -o cat 2>&1 | without_traces | tail -n 12
 fi
 exit $code

@@ -7,6 +7,6 @@ control_plane_logs() {
   unit_log kubelet 10
   for program; do
     log=$(pod_logs "$program" | head -n 1)
-    if [ -n "$log" ]; then echo "--- $program log:"; tail -n 10 "$log"; fi
+    if [ -n "$log" ]; then echo "--- $program log:"; tail -n 3000 "$log" | without_traces | tail -n 10; fi
   done
 }

@@ -179,6 +179,49 @@ class NodeProofTest extends AgainstFakeApi {
   }
 
   @Test
+  void anyPodThatIsNotReadyIsExplainedInOneLine() {
+    PodTrouble trouble = new PodTrouble(api);
+    running();
+    assertThat(trouble.whyNotReady("kube-system", "calico-node-x")).isEmpty();
+    assertThat(trouble.whyNotReady("kube-system", "gone")).isEmpty();
+
+    pod("\"phase\": \"Failed\", \"reason\": \"OutOfcpu\", \"message\": \"Pod was rejected\"");
+    assertThat(trouble.whyNotReady("kube-system", "calico-node-x"))
+        .contains("pod kube-system/calico-node-x is not ready (Failed, OutOfcpu Pod was rejected)");
+
+    pod("\"phase\": \"Pending\"");
+    event("Pod", "calico-node-x", "FailedScheduling", "no node fits", "2026-11-23T04:00:00Z");
+    assertThat(trouble.whyNotReady("kube-system", "calico-node-x").orElseThrow())
+        .endsWith("(Pending): FailedScheduling: no node fits");
+  }
+
+  @Test
+  void aDeploymentsWaitIsExplainedByTheLogOfItsUnreadyPod() {
+    fake.put(
+        "/apis/apps/v1/namespaces/kube-system/deployments/coredns",
+        """
+        {"kind": "Deployment", "apiVersion": "apps/v1", "metadata": {"name": "coredns"},
+         "spec": {"selector": {"matchLabels": {"k8s-app": "kube-dns"}}}}
+        """);
+    fake.put(
+        "/api/v1/namespaces/kube-system/pods/coredns-x",
+        """
+        {"kind": "Pod", "apiVersion": "v1",
+         "metadata": {"name": "coredns-x", "labels": {"k8s-app": "kube-dns"}},
+         "status": {"phase": "Running", "containerStatuses":
+           [{"name": "coredns", "ready": false, "state": {"running": {}}}]}}
+        """);
+    // The fake serves only JSON, so the log is one quoted line.
+    fake.put(
+        "/api/v1/namespaces/kube-system/pods/coredns-x/log",
+        "{\"metadata\": {}, \"text\": \"dial tcp 10.233.0.1:443: i/o timeout\"}");
+
+    assertThat(new PodTrouble(api).whyDeploymentWaits("kube-system", "coredns").orElseThrow())
+        .startsWith("pod kube-system/coredns-x is not ready (Running): ")
+        .contains("dial tcp 10.233.0.1:443: i/o timeout");
+  }
+
+  @Test
   void aPodWithoutContainersYetIsToldWithItsOwnEvents() {
     pod("\"phase\": \"Pending\"");
     event(
