@@ -5,6 +5,8 @@ import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.join.KubeadmOutput;
 import io.kubegraft.graft.node.OwnNames;
 import io.kubegraft.graft.node.PodTrouble;
+import io.kubegraft.graft.step.Diagnosis;
+import io.kubegraft.graft.step.Diagnosis.Scope;
 import io.kubegraft.graft.step.StepException;
 import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.step.Work.Progress;
@@ -51,18 +53,23 @@ public record ControlPlaneWork(Host host) {
       WebhookSwitch.on(host).disable(progress);
     }
     progress.at("running kubeadm init");
+    Diagnosis diagnosis = Diagnosis.of(host, Scope.STATIC_PODS).require(Diagnosis.CONTROL_PLANE);
     Output output =
-        host.run(
+        diagnosis.runKubeadm(
             Script.of("kubeadm init", "graft/create/init.sh")
                 .with("config", LayoutFile.KUBEADM_CONFIG)
                 .with("skip", action.disablesWebhooks() ? ",control-plane/apiserver" : "")
                 .with("heading", KubeadmOutput.LOGS),
-            INIT_LIMIT);
+            INIT_LIMIT,
+            () -> "running kubeadm init",
+            progress);
     if (!output.ok()) {
       throw new StepException(
           Code.CREATE,
           host.name()
-              + ": kubeadm init failed: "
+              + ": kubeadm init failed"
+              + diagnosis.explanation()
+              + "\n"
               + KubeadmOutput.reasonFirst(output.stdout() + output.stderr()),
           Next.words("if the logs name a flag or field, fix it in the inventory").thenApply());
     }
@@ -87,6 +94,7 @@ public record ControlPlaneWork(Host host) {
         .ifPresent(address -> OwnNames.resolve(host, List.of(name), address));
     try (LiveCluster cluster = LiveCluster.on(host)) {
       new Waiting(Duration.ofMinutes(2), PAUSE, progress)
+          .diagnosing(Diagnosis.of(host, Scope.STATIC_PODS))
           .until(
               () ->
                   Optional.of(
@@ -128,13 +136,15 @@ public record ControlPlaneWork(Host host) {
     String name = action.nodeName();
     try (LiveCluster cluster = LiveCluster.on(host)) {
       KubeApi api = cluster.api();
+      Diagnosis diagnosis = Diagnosis.of(host, Scope.NODE).require(Diagnosis.CONTROL_PLANE);
       new Waiting(LIMIT, PAUSE, progress)
           .eager()
+          .diagnosing(diagnosis)
           .until(
               () ->
                   api.nodes()
                       .named(name)
-                      .map(node -> unready(api, node))
+                      .map(node -> unready(api, node, diagnosis))
                       .orElse(Optional.of("there is no Node " + name)),
               Code.NODE_NOT_READY,
               Next.kubectl("get pods -A -o wide")
@@ -145,14 +155,19 @@ public record ControlPlaneWork(Host host) {
   }
 
   /// A restored cluster's other DaemonSets may need workers or a registry first.
-  private static Optional<String> unready(KubeApi api, Node node) {
+  private static Optional<String> unready(KubeApi api, Node node, Diagnosis diagnosis) {
     NodePods pods = api.daemonPodsOn(node.name());
-    return api.daemonSets().stream()
-        .filter(set -> set.fullName().equals("kube-system/kube-proxy") || isPodNetwork(set))
-        .filter(set ->
-            set.wants(node.labels(), node.taints()) && !pods.ready().contains(set.fullName()))
+    List<String> missing =
+        api.daemonSets().stream()
+            .filter(set -> set.fullName().equals("kube-system/kube-proxy") || isPodNetwork(set))
+            .filter(set ->
+                set.wants(node.labels(), node.taints()) && !pods.ready().contains(set.fullName()))
+            .map(DaemonSet::fullName)
+            .toList();
+    diagnosis.require(Stream.concat(Diagnosis.CONTROL_PLANE.stream(), missing.stream()).toList());
+    return missing.stream()
         .findFirst()
-        .map(set -> new PodTrouble(api).inWords(set.fullName(), pods, node))
+        .map(set -> new PodTrouble(api).inWords(set, pods, node))
         .or(() ->
             Optional.of(node.name() + " is " + node.readiness())
                 .filter(_ -> !node.ready().isHealthy()));
@@ -186,6 +201,7 @@ public record ControlPlaneWork(Host host) {
                   """);
       Instant since = Instant.ofEpochSecond(Long.parseLong(worker.must(stop, LIMIT).strip()));
       new Waiting(LIMIT, PAUSE, progress)
+          .diagnosing(Diagnosis.of(worker, Scope.NODE))
           .until(
               () ->
                   agents
@@ -202,8 +218,12 @@ public record ControlPlaneWork(Host host) {
 
   public String deployment(CreateAction.Deployment action, Progress progress) {
     try (LiveCluster cluster = LiveCluster.on(host)) {
+      PodTrouble pods = new PodTrouble(cluster.api());
       new Waiting(LIMIT, PAUSE, progress)
           .eager()
+          .diagnosing(
+              Diagnosis.of(host, Scope.NODE)
+                  .orElse(() -> pods.whyDeploymentWaits("kube-system", action.name())))
           .until(
               () ->
                   Optional.of(
