@@ -88,6 +88,20 @@ class WatchTest {
   }
 
   @Test
+  void aGapAtTheControlPlaneEndpointIsCountedThoughAnotherServerResponds() {
+    Watch watch = begin();
+    watch.measureEndpoint("127.0.0.1:" + apis.getFirst().port());
+    await().until(() -> enough(watch.felt().controlPlaneEndpoint().orElseThrow()));
+    assertThat(failures(watch.felt().controlPlaneEndpoint().orElseThrow())).isZero();
+
+    apis.getFirst().down();
+
+    await().until(() -> failures(watch.felt().controlPlaneEndpoint().orElseThrow()) > 1);
+    assertThat(watch.felt().clients()).allMatch(client -> failures(client) == 0);
+    assertThat(watch.red()).noneMatch(why -> why.contains("endpoint"));
+  }
+
+  @Test
   void aClientsRequestCountsForTheServerThatGotIt() {
     Watched watched = new Watched("a server", Duration.ofHours(1));
     try (ServerProbes probes = servers().probes()) {

@@ -33,7 +33,7 @@ public record CheckResult(Check check, Status status, String detail) {
   }
 
   public CheckResult forOtherCause(String cause) {
-    return new CheckResult(check, Status.FAILED_FOR_OTHER_CAUSE, detail + " (" + cause + ")");
+    return new CheckResult(check, Status.FAILED_FOR_OTHER_CAUSE, detail + "; " + cause);
   }
 
   public boolean isProblem() {
@@ -49,6 +49,6 @@ public record CheckResult(Check check, Status status, String detail) {
   }
 
   public String inWords() {
-    return check.inWords() + (status == Status.UNKNOWN ? " can't be checked: " : ": ") + detail;
+    return check.inWords() + (status == Status.UNKNOWN ? " can't be checked (" : " (") + detail + ")";
   }
 }

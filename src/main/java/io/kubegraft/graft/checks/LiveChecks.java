@@ -163,6 +163,7 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
         requests.put(Check.of(Kind.KUBELET_LOGS), server -> server.readsLogs(coordinator));
       }
       changedNode(scope)
+          .filter(node -> !node.equals(coordinator))
           .ifPresent(node ->
               requests.put(new Check(Kind.KUBELET_LOGS, "", node), it -> it.readsLogs(node)));
     }

@@ -17,6 +17,7 @@ import io.kubegraft.plan.step.Step;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.remote.Fleet;
+import io.kubegraft.remote.RemoteException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,15 @@ public record VirtualIpHandover(
     return new VirtualIpHost(fleet.host(host), virtualIp.addresses());
   }
 
+  /// Empty for a host that is gone, such as one that this run has already removed.
+  private Optional<VirtualIpRole> roleOf(String host) {
+    try {
+      return Optional.of(on(host).role());
+    } catch (RemoteException _) {
+      return Optional.empty();
+    }
+  }
+
   /// Waits until one of them runs its manager.
   private List<VirtualIpHost> candidates(String holder, Progress progress) {
     List<VirtualIpHost> candidates = new ArrayList<>();
@@ -97,10 +107,10 @@ public record VirtualIpHandover(
                     if (name.equals(holder)) {
                       continue;
                     }
-                    VirtualIpRole role = on(name).role();
-                    if (role.isCandidate()) {
+                    Optional<VirtualIpRole> role = roleOf(name).filter(VirtualIpRole::isCandidate);
+                    if (role.isPresent()) {
                       candidates.add(on(name));
-                      running |= role.running();
+                      running |= role.get().running();
                     }
                   }
                   return candidates.isEmpty() || running

@@ -23,6 +23,7 @@ import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.Output;
 import io.kubegraft.remote.Script;
+import io.kubegraft.view.run.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -180,7 +181,7 @@ public final class BackupTaking implements Work {
   }
 
   private void fetch(String name, OutputStream sink) {
-    Output output = host.drain("cat " + SCRATCH + "/" + name, sink, LIMIT);
+    Output output = host.download("cat " + SCRATCH + "/" + name, sink, LIMIT);
     if (!output.ok()) {
       throw output.failure(host.name());
     }

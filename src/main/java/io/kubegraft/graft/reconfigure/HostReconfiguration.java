@@ -185,10 +185,7 @@ public final class HostReconfiguration {
       write(Ledger.PATH, ledger);
       values().forEach(this::setOnNode);
       await(values(), edited, false, progress);
-      Rollback.failureOf(() -> checks.accept(progress))
-          .ifPresent(why -> {
-            throw rolledBack(why, this::restoreNode, checks, progress);
-          });
+      checkCluster(checks, this::restoreNode, progress);
       return "changed " + variables();
     }
     component.prepare(edits, progress);
@@ -211,11 +208,14 @@ public final class HostReconfiguration {
                 component.load(edited);
                 await(values(), edited, false, progress);
                 component.afterStart(progress);
-                checks.accept(progress);
-                timer.confirm();
               })
           .ifPresent(why -> {
-            throw rolledBack(why, timer::rollBack, checks, progress);
+            throw failed(why, timer, checks, progress);
+          });
+      checkCluster(checks, timer::rollBack, progress);
+      Rollback.failureOf(timer::confirm)
+          .ifPresent(why -> {
+            throw failed(why, timer, checks, progress);
           });
     }
     return "changed " + variables();
@@ -233,21 +233,20 @@ public final class HostReconfiguration {
         .text();
   }
 
-  private StepException rolledBack(
-      String why, Runnable restore, Consumer<Work.Progress> checks, Work.Progress progress) {
+  /// The component itself works by now, so its log would not explain a regression.
+  private void checkCluster(Consumer<Work.Progress> checks, Runnable restore, Work.Progress progress) {
+    Optional<String> regression = Rollback.failureOf(() -> checks.accept(progress));
+    if (regression.isPresent()) {
+      throw new StepException(
+          Code.REGRESSION,
+          Edit.mask(regression.get() + "\n" + rollBack(restore, checks, progress), edits),
+          Reconfigure.FIX);
+    }
+  }
+
+  private StepException failed(String why, RollbackTimer timer, Consumer<Work.Progress> checks, Work.Progress progress) {
     String log = component.log().map(text -> Rollback.log(() -> text)).orElse("");
-    progress.at("rolling back");
-    String result =
-        Rollback.to(
-            "the old settings",
-            () -> {
-              restore.run();
-              return Rollback.failureOf(() -> {
-                await(edits.stream().map(Edit::undo).toList(), original, true, progress);
-                component.afterStart(progress);
-                checks.accept(progress);
-              });
-            });
+    String result = rollBack(timer::rollBack, checks, progress);
     return new StepException(
         Code.RECONFIGURE,
         Edit.mask(
@@ -255,6 +254,21 @@ public final class HostReconfiguration {
                 .formatted(host.name(), action.subject().title(), variables(), why, result, log),
             edits),
         Reconfigure.FIX);
+  }
+
+  /// @return the result, as a sentence
+  private String rollBack(Runnable restore, Consumer<Work.Progress> checks, Work.Progress progress) {
+    progress.at("rolling back");
+    return Rollback.to(
+        "the old settings",
+        () -> {
+          restore.run();
+          return Rollback.failureOf(() -> {
+            await(edits.stream().map(Edit::undo).toList(), original, true, progress);
+            component.afterStart(progress);
+            checks.accept(progress);
+          });
+        });
   }
 
   private void await(

@@ -4,7 +4,6 @@ import io.kubegraft.remote.RemoteException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 
 /// Keeps postponing a timer on a host, which then fires only if kubegraft dies or loses its
 /// connection.
@@ -12,7 +11,6 @@ public final class Heartbeat implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Heartbeat.class.getName());
 
   private final CountDownLatch closed = new CountDownLatch(1);
-  private final ReentrantLock beating = new ReentrantLock();
 
   /// @param retries whether to continue after a failed beat; not for a host that may be rebooting
   public Heartbeat(Duration interval, boolean retries, Runnable beat) {
@@ -29,8 +27,7 @@ public final class Heartbeat implements AutoCloseable {
         });
   }
 
-  private boolean beat(Runnable beat) {
-    beating.lock();
+  private synchronized boolean beat(Runnable beat) {
     try {
       if (closed.getCount() > 0) {
         beat.run();
@@ -39,16 +36,12 @@ public final class Heartbeat implements AutoCloseable {
     } catch (RemoteException e) {
       LOG.log(System.Logger.Level.INFO, "a heartbeat failed: {0}", e.getMessage());
       return false;
-    } finally {
-      beating.unlock();
     }
   }
 
   /// Waits for a beat that is under way, so none restarts a timer that the caller stops next.
   @Override
-  public void close() {
+  public synchronized void close() {
     closed.countDown();
-    beating.lock();
-    beating.unlock();
   }
 }

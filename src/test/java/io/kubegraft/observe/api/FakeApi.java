@@ -358,6 +358,7 @@ public final class FakeApi implements AutoCloseable {
   private static boolean isCollection(String path) {
     return List.of(
             "nodes",
+            "leases",
             "ippools",
             "blockaffinities",
             "bgpconfigurations",

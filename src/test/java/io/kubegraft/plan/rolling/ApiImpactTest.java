@@ -33,6 +33,7 @@ class ApiImpactTest {
           .node("k8s-node2", 12, Map.of(Clusters.CONTROL_PLANE_LABEL, ""), List.of())
           .server("k8s-node2", 12, List.of());
     }
+    // The workers have local proxies, but an operator's kubeconfig has the endpoint.
     ClusterState state = cluster.state();
     Step step =
         new StepList()
@@ -49,7 +50,7 @@ class ApiImpactTest {
             SmallPlans.of(step),
             state,
             state::node,
-            () -> Optional.of(new EndpointUse(Optional.empty(), List.of(), false)));
+            () -> Optional.of(new EndpointUse(Optional.empty(), List.of(), true)));
 
     assertThat(impacts)
         .hasSize(words.isEmpty() ? 0 : 1)
