@@ -44,8 +44,9 @@ public record Availability(
 
   /// @param change until when it was removed it counts as any other
   public record Felt(String name, Change change, Figures reads, Figures writes) {
+    /// Reads and writes alternate, so one lost request stalls only one of them, and a gap both.
     public Duration longestGap() {
-      return Collections.max(List.of(reads.longestStall(), writes.longestStall()));
+      return Collections.min(List.of(reads.longestStall(), writes.longestStall()));
     }
   }
 

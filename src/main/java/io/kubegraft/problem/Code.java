@@ -297,7 +297,8 @@ public enum Code {
       Group.JOINING,
       "The host's system differs from its donor's",
       "Binaries and configuration are copied from the donor, so both need the same"
-          + " architecture, OS family, SELinux mode and systemd."),
+          + " architecture, OS family, SELinux mode and systemd. Calico needs an x86-64-v2 CPU on"
+          + " amd64."),
   HOST_LIBC(
       Group.JOINING,
       "The host can't run the donor's binaries",
@@ -310,9 +311,9 @@ public enum Code {
           + "cluster. If it was a node before, move the old files away first."),
   HOST_FIREWALL(
       Group.JOINING,
-      "The host has a firewall that its donor does not have",
+      "A host's firewall would block the cluster",
       "Kubespray does not configure firewalls. Disable it as on the other nodes, or open"
-          + " the ports that a node needs."),
+          + " the ports that a node needs. firewalld must also trust the pod subnet."),
   HOST_KERNEL(
       Group.JOINING,
       "The kernel is too old, or lacks a feature",
@@ -411,7 +412,7 @@ public enum Code {
       Group.STEPS,
       "The API's virtual IP can't be shared or released",
       "keepalived or kube-vip moves it between control planes. Two hosts must never hold it"
-          + " at once, and the API must respond there when one is removed. The step rolled back"
+          + " at once, and the API must respond there before the holder's API server stops. The step rolled back"
           + " its changes."),
   COPY_FAILED(
       Group.STEPS,

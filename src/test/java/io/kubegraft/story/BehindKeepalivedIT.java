@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
     minutes = 16,
     covers =
         "Keepalived|Haproxy|AddressSharing|AddressRelease|Front|[Vv]rrp|/front|keepalived.sh"
-            + "|^lab/.*keepalived|VirtualAddress")
+            + "|^lab/.*keepalived|VirtualAddress|VirtualIp|virtual-ip|EndpointSurvey")
 class BehindKeepalivedIT {
   private static final String[] CONTROL_PLANES = {"k8s-node1", "k8s-node2", "k8s-node3"};
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
     minutes = 20,
     needs = Story.Need.ADDONS,
     covers =
-        "KubeVip|Addons|PodNetwork|NetworkSetup|CniInstallers|pod-routes|ApiFront|FrontShare|AddressRelease"
+        "KubeVip|Addons|PodNetwork|NetworkSetup|CniInstallers|pod-routes|ApiFront|FrontShare|AddressRelease|VirtualIp|virtual-ip"
             + "|/rolling/|/reboot/|plan/remove/|/create/|/layout/"
             + "|lab/addons/|lab/lib/import|story/Outages|story/Traffic")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -38,12 +38,7 @@ class CalicoIT {
       """
           .formatted(VirtualAddress.ADDRESS);
 
-  /// Known fault: kubegraft restarts or stops the API server of the host that has the virtual IP
-  /// without moving the address first, and the plan does not announce the gap.
-  private static final Duration KNOWN_GAP = Duration.ofSeconds(60);
-
-  private static final Endpoint ENDPOINT =
-      new Endpoint.VirtualIp(VirtualAddress.ADDRESS + ":6443", KNOWN_GAP);
+  private static final Endpoint ENDPOINT = new Endpoint.VirtualIp(VirtualAddress.ADDRESS + ":6443");
 
   /// Each client appends `enforced` when it reaches only the allowed port, and `breach` when it
   /// reaches the other. The readiness probe shows that the other one listens.
@@ -207,7 +202,7 @@ class CalicoIT {
   private static String holder(Lab lab, List<String> hosts) {
     // kube-vip gives up the address whenever a busy API server renews its lease late.
     return Awaitility.await("one host with the virtual IP")
-        .atMost(KNOWN_GAP)
+        .atMost(Duration.ofMinutes(1))
         .until(() -> VirtualAddress.holders(lab, hosts), holders -> holders.size() == 1)
         .getFirst();
   }

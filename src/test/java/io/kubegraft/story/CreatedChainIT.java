@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
     covers =
         "/create/|/layout/|/Setting|Artifact|Creat|Installation|lab/lib/artifacts"
             + "|lab/make/addons|/creation.sh|operation/fetch/|/reset/|ResetCommand"
-            + "|observe/api/Releases")
+            + "|observe/api/Releases|SnapshotSourceProbe|/etcd-source.sh|/env-file.sh")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CreatedChainIT {
   private static final String START = "examples/1-start.ini";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
     needs = Story.Need.OWN_KERNEL,
     covers =
         "NodeDns|DnsTemplates|NodeSetup|node-setup|HostSetup|graft/host/|/clean.sh|Cleaning|/reboot/"
-            + "|/boot.sh|lab/.*kernel|lab/make/linux|lab/make/images")
+            + "|/boot.sh|lab/.*kernel|lab/make/linux|lab/make/images|story/Traffic|story/Outages")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IpvsIT {
   private static final String WORKER = "k8s-node6";

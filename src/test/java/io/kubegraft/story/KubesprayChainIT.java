@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The life of a cluster of Kubespray: each command once. It grows to three control planes, three
 /// etcd members and three workers, and is upgraded when it is small again. It starts on Kubernetes
 /// 1.34, because 1.35 hides how older kubelets restart.
-@Story(minutes = 19)
+@Story(minutes = 24)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KubesprayChainIT {
   private static final String INVENTORY = "examples/4-add-etcd.ini";
@@ -56,6 +56,30 @@ class KubesprayChainIT {
 
     assertThat(lab.must("k8s-node4", "pgrep -x kubelet")).isNotEqualTo(kubelet);
     ChangedSettings.assertKept(lab, "k8s-node1", "k8s-node4");
+    aHarmfulSettingThatNoRuleNamesIsRolledBackOnTheCanary(lab);
+  }
+
+  private static void aHarmfulSettingThatNoRuleNamesIsRolledBackOnTheCanary(Lab lab) {
+    String other = lab.must("k8s-node5", "pgrep -x kubelet");
+
+    LocalProgram.Ended ended =
+        new Kubegraft(lab, state)
+            .run(
+                "reconfigure",
+                "--yes",
+                "-e",
+                "{kubelet_config_extra_args: {enableDebuggingHandlers: false}}",
+                "--only",
+                "kubelet_config_extra_args",
+                "-i",
+                "examples/1-start.ini");
+
+    assertThat(ended.exit()).as("%s", ended).isEqualTo(6);
+    assertThat(ended.oneLine())
+        .contains("kubelet logs of k8s-node4", "enableDebuggingHandlers")
+        .contains("Rolled back to the old settings.");
+    lab.kubectl("get", "--raw", "/api/v1/nodes/k8s-node4/proxy/logs/");
+    assertThat(lab.must("k8s-node5", "pgrep -x kubelet")).isEqualTo(other);
   }
 
   @Test

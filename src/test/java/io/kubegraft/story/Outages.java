@@ -21,10 +21,7 @@ record Outages(List<JsonNode> plans, Endpoint endpoint) {
     }
 
     /// An address that moves between control planes. Users expect it to stay up, whatever the plan.
-    ///
-    /// @param knownGap the longest outage to expect, while kubegraft does not move the address
-    ///   before it stops the holder's API server
-    record VirtualIp(String address, Duration knownGap) implements Endpoint {}
+    record VirtualIp(String address) implements Endpoint {}
   }
 
   record Outage(String service, Duration length, int failedRequests) {
@@ -51,7 +48,8 @@ record Outages(List<JsonNode> plans, Endpoint endpoint) {
       return single || isAnnounced(outage.service());
     }
     return switch (endpoint) {
-      case Endpoint.VirtualIp virtual -> outage.length().compareTo(virtual.knownGap()) <= 0;
+      // A connection that is open while the address moves is reset.
+      case Endpoint.VirtualIp _ -> single;
       case Endpoint.OfHost(String host) ->
           single || entries("steps").stream().anyMatch(step -> disruptsHostOrEtcd(step, host));
     };

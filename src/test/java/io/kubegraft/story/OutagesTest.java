@@ -40,13 +40,12 @@ class OutagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, false", "6, false", "7, true"})
-  void aVirtualIpMayFailOnlyForItsKnownGap(int knownSeconds, boolean expected) {
-    Endpoint virtual = new Endpoint.VirtualIp("", Duration.ofSeconds(knownSeconds));
+  @CsvSource({"1, true", "2, false"})
+  void aVirtualIpMayLoseOnlyOneRequestAtATime(int failed, boolean expected) {
+    Endpoint virtual = new Endpoint.VirtualIp("");
+    Outage outage = new Outage(TrafficMeter.ENDPOINT, Duration.ofSeconds(1), failed);
 
-    assertThat(
-            outages(plan("restart", "kube-apiserver", "k8s-node1"), virtual)
-                .isExpected(SEVEN_SECONDS))
+    assertThat(outages(plan("restart", "kube-apiserver", "k8s-node1"), virtual).isExpected(outage))
         .isEqualTo(expected);
   }
 

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// `reconfigure` on a cluster with one control plane: every kind of setting on both cluster types,
 /// bad input, and the rollback timer.
 @Story(
-    minutes = 21,
+    minutes = 30,
     covers =
         "/reconfigure/|/settings/|config\\.sh|graft/step/|/rolling/|ConfigProbe|/settings.sh"
-            + "|ConfigMaps|ReconfigureCommand")
+            + "|ConfigMaps|ReconfigureCommand|/checks/|Checks|CheckReads|JsonPages")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReconfigureIT {
   private static final String MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
@@ -51,6 +51,50 @@ class ReconfigureIT {
       containerd_registries_mirrors:
       - prefix: registry.test
         mirrors: [{host: "http://10.200.70.1", capabilities: [pull, resolve], header: {Authorization: Bearer hunter2}}]
+      """;
+
+  /// Neither has a Service behind it.
+  private static final String BROKEN_BEFORE =
+      """
+      apiVersion: apiregistration.k8s.io/v1
+      kind: APIService
+      metadata: {name: v1.dead.test}
+      spec:
+        {group: dead.test, version: v1, groupPriorityMinimum: 100, versionPriority: 100,
+         insecureSkipTLSVerify: true, service: {namespace: default, name: dead}}
+      ---
+      apiVersion: admissionregistration.k8s.io/v1
+      kind: ValidatingWebhookConfiguration
+      metadata: {name: dead}
+      webhooks:
+      - name: pods.dead.test
+        admissionReviewVersions: [v1]
+        sideEffects: None
+        clientConfig: {service: {namespace: default, name: dead}}
+        namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: default}}
+        rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+      """;
+
+  /// A workload without a Service.
+  private static final String READY_BY_FILE =
+      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: quiet}
+      spec:
+        selector: {matchLabels: {app: quiet}}
+        template:
+          metadata: {labels: {app: quiet}}
+          spec:
+            nodeName: k8s-node4
+            terminationGracePeriodSeconds: 1
+            volumes: [{name: host, hostPath: {path: /var/tmp}}]
+            containers:
+            - name: quiet
+              image: docker.io/library/busybox:1.35
+              command: [sleep, "3600"]
+              volumeMounts: [{name: host, mountPath: /host}]
+              readinessProbe: {exec: {command: [test, -e, /host/ready]}, periodSeconds: 1, timeoutSeconds: 10}
       """;
 
   @TempDir static Path state;
@@ -218,6 +262,50 @@ class ReconfigureIT {
         .mustBeOk();
     assertThat(lab.kubectl("get", "node", "k8s-node5", "k8s-node6", "-ojsonpath={..capacity.pods}"))
         .isEqualTo("110 42");
+  }
+
+  @Test
+  @Order(9)
+  void aHarmfulFlagIsRolledBackThoughAWebhookAndAnApiWereDownBefore(Lab lab) {
+    lab.ofEra(Lab.PREBUILT, false);
+    lab.create(BROKEN_BEFORE);
+
+    assertThat(
+            reconfigure(
+                lab,
+                6,
+                "kube_kubeadm_apiserver_extra_args: {kubelet-preferred-address-types: ExternalIP}"))
+        .contains("KG-REGRESSION", "kubelet logs through the API server on k8s-node1")
+        .contains("Rolled back to the old settings.")
+        .doesNotContain("aggregated API", "dry-run write");
+    lab.kubectl("-n", "kube-system", "logs", "deployment/coredns");
+
+    assertThat(reconfigure(lab, 0, "node_labels: {rack: a}", "--limit", "k8s-node5"))
+        .contains("did not work before the run", "v1.dead.test", "dry-run write");
+    lab.kubectl("delete", "validatingwebhookconfiguration/dead", "apiservice/v1.dead.test");
+  }
+
+  @Test
+  @Order(10)
+  void aResumedRunDoesNotTakeDamageOnTheCanaryForTheBaseline(Lab lab) {
+    lab.must("k8s-node4", "touch /var/tmp/ready");
+    lab.create(READY_BY_FILE);
+    lab.kubectl("rollout", "status", "deployment/quiet", "--timeout=2m");
+    String labels = "node_labels: {rack: b}";
+    new Kubegraft(lab, state)
+        .killedAt("set-host", "checking the cluster", command(labels, "reconfigure", "--yes"));
+    lab.must("k8s-node4", "rm /var/tmp/ready");
+    lab.kubectl("wait", "deployment/quiet", "--for=condition=Available=false", "--timeout=1m");
+
+    assertThat(reconfigure(lab, 6, labels, "--drain-timeout=5"))
+        .contains("this step was not started", "change on k8s-node4", "workload default/quiet")
+        .contains("--accept-downtime default/quiet");
+    assertThat(lab.kubectl("get", "nodes", "-l", "rack=b", "-oname")).isEqualTo("node/k8s-node4\n");
+
+    assertThat(reconfigure(lab, 0, labels, "--accept-downtime", "default/quiet"))
+        .contains("workload default/quiet");
+    assertThat(lab.kubectl("-n", "kube-system", "get", "configmaps"))
+        .doesNotContain("kubegraft-checks");
   }
 
   private static void applyAll(Lab lab) {

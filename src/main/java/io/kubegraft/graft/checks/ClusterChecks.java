@@ -184,7 +184,7 @@ public final class ClusterChecks implements AutoCloseable {
     starting.lock();
     try {
       if (baseline.get().isEmpty()) {
-        progress.at("checking the cluster before the first change");
+        progress.at("recording what works before the first change");
         Optional<Baseline> stored = store.load(terms.command());
         if (stored.isPresent()) {
           resume(stored.get());

@@ -45,6 +45,9 @@ public final class Diagnosis {
   /// A kubelet may take 20 s to notice a changed manifest.
   private static final Duration SETTLING = Duration.ofSeconds(25);
 
+  /// For this many probes, a failure that is normal during a start would only alarm the operator.
+  private static final int STARTING_PROBES = 3;
+
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
   private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
   private static final System.Logger LOG = System.getLogger(Diagnosis.class.getName());
@@ -57,6 +60,7 @@ public final class Diagnosis {
   private BooleanSupplier enabled = () -> true;
   private Supplier<Optional<String>> fallback = Optional::empty;
   private boolean awaitsKubeadm;
+  private int startingProbes;
   private Duration nextProbe = FIRST_PROBE;
   private volatile Optional<Cause> cause = Optional.empty();
 
@@ -119,6 +123,8 @@ public final class Diagnosis {
       cause =
           RootCause.find(symptoms, wait)
               .or(() -> fallback.get().map(text -> new Cause(text, "", Outlook.FAILING)));
+      startingProbes =
+          cause.filter(it -> it.outlook() == Outlook.STARTING).isPresent() ? startingProbes + 1 : 0;
       nextProbe = clock.since(began).plus(INTERVAL);
     } catch (RemoteException e) {
       LOG.log(System.Logger.Level.DEBUG, "{0}", e.getMessage());
@@ -133,7 +139,10 @@ public final class Diagnosis {
 
   /// A progress line. The cause comes first, because a terminal cuts long lines.
   String describe(String activity) {
-    return cause.map(it -> it.text() + " (" + activity + ")").orElse(activity);
+    return cause
+        .filter(it -> it.outlook() != Outlook.STARTING || startingProbes > STARTING_PROBES)
+        .map(it -> it.text() + " (" + activity + ")")
+        .orElse(activity);
   }
 
   /// Lines to append to an error message; empty if no cause is known.

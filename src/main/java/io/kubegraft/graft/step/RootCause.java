@@ -96,6 +96,8 @@ final class RootCause {
     /// The wait can't succeed without a fix.
     PERMANENT,
     FAILING,
+    /// It fails, as it does for some seconds during every start.
+    STARTING,
     /// The container has crashed, but runs at the moment.
     RESTARTED
   }
@@ -303,7 +305,7 @@ final class RootCause {
                 new Cause(
                     "the kubelet can't register its Node: " + LogCause.quote(line.text()),
                     "journalctl -u kubelet",
-                    Outlook.FAILING)));
+                    Outlook.STARTING)));
   }
 
   private void checkKubernetesService() {

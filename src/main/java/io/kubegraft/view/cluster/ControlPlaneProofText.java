@@ -261,7 +261,11 @@ final class ControlPlaneProofText {
         .felt()
         .ifPresent(felt -> {
           ObjectNode into = node.putObject("felt");
-          felt.controlPlaneEndpoint().ifPresent(it -> into.set("controlPlaneEndpoint", felt(it)));
+          felt.controlPlaneEndpoint()
+              .ifPresent(it ->
+                  into.set(
+                      "controlPlaneEndpoint",
+                      felt(it).put("longestGapMillis", it.longestGap().toMillis())));
           into.put("watchedMillis", felt.watched().toMillis());
           ArrayNode endpoints = into.putArray("endpoints");
           felt.endpoints()

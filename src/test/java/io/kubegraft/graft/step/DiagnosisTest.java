@@ -286,10 +286,21 @@ class DiagnosisTest {
   }
 
   @Test
-  void aKubeletThatCannotRegisterSaysWhy() {
-    log(8, 7, "E0104 10:00:08.1 7 a.go:1] \"Unable to register node with API server\" err=\"EOF\"");
+  void aKubeletThatKeepsFailingToRegisterSaysWhy() {
+    Diagnosis diagnosis = diagnosis(Scope.NODE);
+    List<String> lines = new ArrayList<>();
+    for (int second = 10; second <= 25; second += 5) {
+      log(
+          second - 1,
+          7,
+          "E0104 10:00:08.1 7 a.go:1] \"Unable to register node with API server\" err=\"EOF\"");
+      at(second);
+      diagnosis.update();
+      lines.add(diagnosis.describe("joining"));
+    }
 
-    assertThat(cause(10)).startsWith("the kubelet can't register its Node").endsWith("\"EOF\"");
+    assertThat(lines.subList(0, 3)).as("as in every join").containsOnly("joining");
+    assertThat(lines.getLast()).startsWith("the kubelet can't register its Node").contains("EOF");
     assertThat(cause(60)).isEmpty();
   }
 
