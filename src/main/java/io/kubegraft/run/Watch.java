@@ -121,7 +121,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
       LOG.log(System.Logger.Level.WARNING, "{0} does not respond, so it is not measured", endpoint);
       return;
     }
-    Watched watched = new Watched("control plane endpoint " + endpoint, PACE);
+    Watched watched = new Watched("control plane endpoint", PACE);
     synchronized (this) {
       endpointClient = Optional.of(watched);
     }

@@ -175,6 +175,7 @@ public final class Change {
         }
         return idle(target, plan);
       }
+      boolean resumes = target.hasUnverifiedChange(operator);
       run.begin(target.hosts().spec(), plan, target.diagram());
       browser.show(Routes.of(run.id()), output.people());
       Target.Outcome outcome = target.run(run, plan, lock, options, operator);
@@ -183,8 +184,12 @@ public final class Change {
           last.action().has(Effect.CreatesCluster.class)
               && run.did(last)
               && outcome.proof().result().outcome() != Event.Outcome.INTERRUPTED;
-      return ended(
-          target, run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost));
+      int exitCode = run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost);
+      // The steps that were left may have been harmless, and so without a final check.
+      if (exitCode == ExitCode.OK && resumes && target.hasUnverifiedChange(operator)) {
+        verifyEarlierChange(target, plan);
+      }
+      return ended(target, exitCode);
     }
   }
 

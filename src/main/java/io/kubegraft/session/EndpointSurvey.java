@@ -7,6 +7,7 @@ import io.kubegraft.cluster.node.Node;
 import io.kubegraft.graft.controlplane.VirtualIpHandover;
 import io.kubegraft.graft.controlplane.VirtualIpHost;
 import io.kubegraft.graft.step.Work;
+import io.kubegraft.observe.front.HostAddress;
 import io.kubegraft.observe.host.Answered;
 import io.kubegraft.plan.Plan;
 import io.kubegraft.plan.controlplane.SingleEndpoint;
@@ -46,6 +47,12 @@ public record EndpointSurvey(Optional<String> node, Optional<VirtualIp> virtualI
     Optional<String> node = SingleEndpoint.behind(name, addresses, state).map(Node::name);
     if (node.isPresent()) {
       return new EndpointSurvey(node, Optional.empty());
+    }
+    // A name for several control planes: their own addresses must never be taken from them.
+    if (state.nodes().stream()
+        .anyMatch(it ->
+            addresses.stream().anyMatch(address -> HostAddress.isAmong(address, it.addresses())))) {
+      return NONE;
     }
     List<String> controlPlanes = respondingControlPlanes(session, state);
     List<String> disrupted =

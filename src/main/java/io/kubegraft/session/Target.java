@@ -38,7 +38,7 @@ public abstract sealed class Target implements AutoCloseable permits ClusterTarg
     return false;
   }
 
-  /// Runs those checks. It is called behind the lock, for a plan without steps.
+  /// Runs those checks. It is called behind the lock, for a plan without a final check.
   ///
   /// @return the result, for the operator
   String verifyEarlierChange(Plan plan, Operator operator) {

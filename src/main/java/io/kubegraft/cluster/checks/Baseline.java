@@ -3,6 +3,7 @@ package io.kubegraft.cluster.checks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,22 @@ public record Baseline(
       }
     }
     return new Baseline(command, started, audiences, skipped, Set.of(), List.of());
+  }
+
+  /// @param run when it began
+  /// @param suspects a little before the oldest change that is still a suspect. What happened to a
+  ///   workload since then is a better explanation of its failure than the change
+  public record Times(Instant run, Instant suspects) {}
+
+  public Times times(Instant now) {
+    Instant oldest = now;
+    for (HostChange change : changes) {
+      if (change.isSuspectAt(now) && change.opened().isBefore(oldest)) {
+        oldest = change.opened();
+      }
+    }
+    return new Times(
+        started, Collections.max(List.of(started, oldest.minus(HostChange.LEAD_TIME))));
   }
 
   public boolean passedBefore(Check check) {

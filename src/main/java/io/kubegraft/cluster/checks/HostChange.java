@@ -21,13 +21,17 @@ public record HostChange(
     boolean clusterWide,
     boolean inTurn,
     Map<String, String> workloads,
+    Instant opened,
     Optional<Instant> verified) {
+  /// What a change can explain was seen to work at most this long before it.
+  public static final Duration LEAD_TIME = Duration.ofMinutes(2);
+
   /// Effects such as a soft eviction show late. After this time, a failure is more likely to be a
   /// coincidence, which a run of several hours always meets.
   private static final Duration SUSPECT_FOR = Duration.ofMinutes(10);
 
   public HostChange withVerified(Optional<Instant> time) {
-    return new HostChange(host, node, what, clusterWide, inTurn, workloads, time);
+    return new HostChange(host, node, what, clusterWide, inTurn, workloads, opened, time);
   }
 
   public boolean isSuspectAt(Instant now) {

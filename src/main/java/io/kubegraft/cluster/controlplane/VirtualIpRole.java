@@ -6,10 +6,14 @@ package io.kubegraft.cluster.controlplane;
 /// @param running whether the manager runs now; a crashed kube-vip may be waiting for its restart
 /// @param holds whether the address is on this host now
 /// @param shared whether the manager serves other addresses too
-public record VirtualIpRole(Manager manager, boolean running, boolean holds, boolean shared) {
+/// @param preempts whether it takes the address back at boot, without waiting for its API server
+public record VirtualIpRole(
+    Manager manager, boolean running, boolean holds, boolean shared, boolean preempts) {
   public enum Manager {
     NONE,
     KUBE_VIP,
+    /// With BGP or a routing table, where every control plane may have the address.
+    ROUTED_KUBE_VIP,
     KEEPALIVED,
     KEEPALIVED_POD
   }

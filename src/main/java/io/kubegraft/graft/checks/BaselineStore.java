@@ -172,7 +172,8 @@ public final class BaselineStore {
               .put("node", change.node())
               .put("what", change.what())
               .put("clusterWide", change.clusterWide())
-              .put("inTurn", change.inTurn());
+              .put("inTurn", change.inTurn())
+              .put("opened", change.opened().toString());
       change.workloads().forEach(json.putObject("workloads")::put);
       change.verified().ifPresent(time -> json.put("verified", time.toString()));
     }
@@ -196,6 +197,7 @@ public final class BaselineStore {
               json.path("clusterWide").asBoolean(),
               json.path("inTurn").asBoolean(),
               workloads,
+              Instant.parse(json.path("opened").asText()),
               Optional.ofNullable(json.get("verified")).map(it -> Instant.parse(it.asText()))));
     }
     return new Baseline(

@@ -1,5 +1,6 @@
 package io.kubegraft.graft.checks;
 
+import io.kubegraft.cluster.checks.Baseline;
 import io.kubegraft.cluster.checks.Check;
 import io.kubegraft.cluster.checks.CheckResult;
 import io.kubegraft.cluster.checks.HostChange;
@@ -19,14 +20,14 @@ public interface CheckProbes {
   /// @param change adds its node's kubelet, lease, pods and workloads
   /// @param podOnChangedNode whether the test pod runs there instead of on the coordinator
   /// @param excludedNodes those that are not expected to work now
-  /// @param since when the run began; empty before it
+  /// @param times empty before the run
   /// @param wanted asked for each check, and for `Check.of(kind)` before a kind is read at all
   record Scope(
       boolean wholeCluster,
       Optional<HostChange> change,
       boolean podOnChangedNode,
       Set<String> excludedNodes,
-      Optional<Instant> since,
+      Optional<Baseline.Times> times,
       Predicate<Check> wanted) {
 
     public static Scope beforeRun(Set<String> excludedNodes) {
@@ -35,7 +36,11 @@ public interface CheckProbes {
 
     Scope only(Predicate<Check> selected) {
       return new Scope(
-          wholeCluster, change, podOnChangedNode, excludedNodes, since, wanted.and(selected));
+          wholeCluster, change, podOnChangedNode, excludedNodes, times, wanted.and(selected));
+    }
+
+    Optional<Instant> changesSince() {
+      return times.map(Baseline.Times::suspects);
     }
 
     boolean wants(Check.Kind kind) {

@@ -47,10 +47,6 @@ import java.util.stream.Stream;
 /// A run that finds a stored baseline of the same command compares with that one. While the damage
 /// lasts, it may only roll back, or work on the hosts whose changes are unverified.
 public final class ClusterChecks implements AutoCloseable {
-  /// A cluster-wide change is not blamed for what failed in a longer time before it.
-  private static final Duration FRESH = Duration.ofMinutes(2);
-
-  private static final int BASELINE_ATTEMPTS = 3;
   private static final String WORSE = "checks that passed before fail";
 
   /// What a run expects of the checks.
@@ -82,6 +78,7 @@ public final class ClusterChecks implements AutoCloseable {
   private final Set<Check> inherited = ConcurrentHashMap.newKeySet();
 
   private final Set<String> inheritedHosts = ConcurrentHashMap.newKeySet();
+  private final Set<String> repeatedHosts = ConcurrentHashMap.newKeySet();
   private volatile List<CheckResult> brokenBefore = List.of();
   private volatile Instant lastWholeCheck = Instant.MIN;
   private volatile boolean tokensInvalidated;
@@ -100,6 +97,18 @@ public final class ClusterChecks implements AutoCloseable {
   }
 
   public Work around(Step step, Work work) {
+    if (step.action().has(Effect.PreventsRollback.class)) {
+      return new DelegatingWork(work) {
+        @Override
+        public boolean awaitTurn(Progress progress) {
+          if (baseline.get().isPresent() || store.load(terms.command()).isPresent()) {
+            start(progress);
+            requireIntact(step, false, progress);
+          }
+          return super.awaitTurn(progress);
+        }
+      };
+    }
     if (!schedule.opens(step)) {
       return work;
     }
@@ -130,16 +139,26 @@ public final class ClusterChecks implements AutoCloseable {
 
   private void prepare(Step step, Progress progress) {
     start(progress);
-    boolean rollback =
-        step.action()
-            .effect(Effect.ChangesSettings.class)
-            .filter(Effect.ChangesSettings::rollback)
-            .isPresent();
-    if (rollback || inheritedHosts.contains(step.host()) || isOpen(step.host())) {
+    if (isRollback(step) || inheritedHosts.contains(step.host()) || isOpen(step.host())) {
       return;
     }
-    if (!inherited.isEmpty()
-        || (schedule.isClusterWide(step) && lastWholeCheck.plus(FRESH).isBefore(time.instant()))) {
+    boolean stale = lastWholeCheck.plus(HostChange.LEAD_TIME).isBefore(time.instant());
+    requireIntact(step, stale && schedule.isClusterWide(step), progress);
+    if (schedule.isNode(step)) {
+      checkNodeBeforeChange(step, progress);
+    }
+  }
+
+  private static boolean isRollback(Step step) {
+    return step.action()
+        .effect(Effect.ChangesSettings.class)
+        .filter(Effect.ChangesSettings::rollback)
+        .isPresent();
+  }
+
+  /// @param always whether to check even if no earlier run has left damage
+  private void requireIntact(Step step, boolean always, Progress progress) {
+    if (always || !inherited.isEmpty()) {
       progress.at("checking the cluster");
       require(
           scope(true, Optional.empty(), false),
@@ -147,9 +166,6 @@ public final class ClusterChecks implements AutoCloseable {
           step.host() + ": this step was not started, because " + WORSE,
           progress);
       inherited.clear();
-    }
-    if (schedule.isNode(step)) {
-      checkNodeBeforeChange(step, progress);
     }
   }
 
@@ -202,26 +218,7 @@ public final class ClusterChecks implements AutoCloseable {
     Instant started = time.instant();
     Set<String> excluded = new HashSet<>(excludedNodes);
     excluded.addAll(joiningNodes);
-    Scope scope = Scope.beforeRun(excluded);
-    List<CheckResult> results = new ArrayList<>(probes.run(scope));
-    // One lost request must not exempt a check for the whole run.
-    for (int attempt = 1; attempt < BASELINE_ATTEMPTS; attempt++) {
-      Set<Check.Kind> unknown =
-          results.stream()
-              .filter(it -> it.status() == CheckResult.Status.UNKNOWN)
-              .map(it -> it.check().kind())
-              .filter(kind -> !kind.needsPod())
-              .collect(Collectors.toSet());
-      if (unknown.isEmpty()) {
-        break;
-      }
-      wait.pause();
-      results.removeIf(it -> unknown.contains(it.check().kind()));
-      results.addAll(probes.run(scope.only(check -> unknown.contains(check.kind()))));
-    }
-    if (Thread.currentThread().isInterrupted()) {
-      wait.pause();
-    }
+    List<CheckResult> results = wait.firstResults(excluded);
     brokenBefore = results.stream().filter(CheckResult::isWorthReporting).toList();
     baseline.set(
         Optional.of(
@@ -264,6 +261,7 @@ public final class ClusterChecks implements AutoCloseable {
             next.clusterWide() || earlier.filter(HostChange::clusterWide).isPresent(),
             next.inTurn(),
             workloads,
+            earlier.orElse(next).opened(),
             Optional.empty());
     changedHosts.add(step.host());
     update(it -> it.with(merged, time.instant()));
@@ -278,6 +276,7 @@ public final class ClusterChecks implements AutoCloseable {
         schedule.isClusterWide(step),
         step.part().phase().inTurn(),
         workloads,
+        time.instant(),
         Optional.empty());
   }
 
@@ -295,12 +294,20 @@ public final class ClusterChecks implements AutoCloseable {
       return;
     }
     progress.at("checking the cluster");
+    // Damage that several hosts share lasts until the last of them is changed back.
+    repeatedHosts.add(step.host());
+    boolean lenient = isRollback(step) || !repeatedHosts.containsAll(inheritedHosts);
     require(
         scope(change.get().clusterWide(), change, usesPodOnNode(step)),
         results ->
-            regressions(results).stream().filter(it -> !inherited.contains(it.check())).toList(),
+            regressions(results).stream()
+                .filter(it -> !lenient || !inherited.contains(it.check()))
+                .toList(),
         WORSE,
         progress);
+    if (!lenient && change.get().clusterWide()) {
+      inherited.clear();
+    }
     verifiedSteps.add(step.id());
     if (schedule.closes(step)) {
       changedHosts.remove(step.host());
@@ -332,7 +339,7 @@ public final class ClusterChecks implements AutoCloseable {
                   Optional.empty(),
                   false,
                   excludedNodes,
-                  Optional.of(before.started()),
+                  Optional.of(before.times(time.instant())),
                   before::passedBefore),
               this::regressions,
               WORSE,
@@ -383,7 +390,12 @@ public final class ClusterChecks implements AutoCloseable {
     }
     if (scope.wholeCluster()) {
       lastWholeCheck = time.instant();
-      tolerate(outcome.results().stream().filter(it -> !inherited.contains(it.check())).toList());
+      // What began to fail during the wait is left to the next check.
+      Set<CheckResult> late = Set.copyOf(regressions(outcome.results()));
+      tolerate(
+          outcome.results().stream()
+              .filter(it -> !late.contains(it) && !inherited.contains(it.check()))
+              .toList());
     }
     return outcome.results();
   }
@@ -403,8 +415,8 @@ public final class ClusterChecks implements AutoCloseable {
     return Blame.regressions(results, current(), time.instant(), schedule.nodeCount());
   }
 
-  /// Keeps a later change from being blamed for these failures. A failure that names its other
-  /// cause is judged again each time, and one that has gone is no longer tolerated.
+  /// Keeps a later change from being blamed for these failures, until they have gone. An API whose
+  /// Service has no pod is judged again each time.
   private void tolerate(List<CheckResult> results) {
     List<Check> failing = new ArrayList<>();
     Set<Check> recovered = new HashSet<>();
@@ -416,7 +428,8 @@ public final class ClusterChecks implements AutoCloseable {
         continue;
       }
       unrelated.put(result.check(), result);
-      if (result.status() != CheckResult.Status.FAILED_FOR_OTHER_CAUSE) {
+      if (result.status() != CheckResult.Status.FAILED_FOR_OTHER_CAUSE
+          || result.check().kind() == Check.Kind.WORKLOAD) {
         failing.add(result.check());
       }
     }
@@ -442,7 +455,7 @@ public final class ClusterChecks implements AutoCloseable {
         own,
         podOnChangedNode,
         excluded,
-        Optional.of(now.started()),
+        Optional.of(now.times(time.instant())),
         now::passedBefore);
   }
 

@@ -9,7 +9,6 @@ import io.kubegraft.cluster.checks.HostChange;
 import io.kubegraft.cluster.controlplane.ApiServer;
 import io.kubegraft.cluster.node.Node;
 import io.kubegraft.cluster.rolling.PodState;
-import io.kubegraft.graft.step.Waiting;
 import io.kubegraft.graft.trial.PodChecks;
 import io.kubegraft.observe.ApiServerChecks;
 import io.kubegraft.observe.DerivedReader;
@@ -21,12 +20,11 @@ import io.kubegraft.observe.api.CheckReads;
 import io.kubegraft.observe.call.ApiWords;
 import io.kubegraft.observe.call.Calls;
 import io.kubegraft.plan.role.Scope;
-import io.kubegraft.problem.Next;
 import io.kubegraft.problem.ProblemException;
 import io.kubegraft.remote.Fleet;
 import io.kubegraft.remote.Host;
 import io.kubegraft.remote.RemoteException;
-import io.kubegraft.time.Deadline;
+import io.kubegraft.time.Clock;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,36 +106,33 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
         .toList();
   }
 
-  /// For `verify`. A controller that has just restarted needs 15 s to lead again.
+  /// For `verify`.
   public List<CheckResult> onDemand(Set<String> excludedNodes) {
-    Scope scope = Scope.beforeRun(excludedNodes);
-    List<CheckResult> results = new ArrayList<>(run(scope));
-    Predicate<CheckResult> mayRecover =
-        it -> it.status() == CheckResult.Status.FAILED && it.check().kind().isOfControlPlane();
-    Deadline end = Deadline.in(Duration.ofSeconds(30));
-    while (results.stream().anyMatch(mayRecover) && !end.passed()) {
-      Waiting.pause(Duration.ofSeconds(1), "interrupted during the cluster checks", Next.none());
-      results.removeIf(it -> it.check().kind().isOfControlPlane());
-      results.addAll(run(scope.only(check -> check.kind().isOfControlPlane())));
-    }
-    return results;
+    return new RegressionWait(this, Clock.SYSTEM, Duration.ZERO).firstResults(excludedNodes);
   }
 
   private static Set<Kind> kinds(Predicate<Kind> selected) {
     return Stream.of(Kind.values()).filter(selected).collect(Collectors.toSet());
   }
 
-  private static List<CheckResult> run(Group group, Scope scope) {
+  private List<CheckResult> run(Group group, Scope scope) {
     Set<Kind> wanted = new TreeSet<>(group.kinds());
     wanted.removeIf(kind -> !scope.wants(kind));
     try {
-      return wanted.isEmpty() ? List.of() : group.run().apply(wanted);
+      return wanted.isEmpty()
+          ? List.of()
+          : group.run().apply(wanted).stream().map(this::withWebhook).toList();
     } catch (KubernetesClientException
         | ProblemException
         | RemoteException
         | UncheckedIOException e) {
       String why = e instanceof KubernetesClientException ? ApiWords.of(e) : e.getMessage();
-      return unknown(wanted, ApiWords.firstLine(String.valueOf(why)));
+      List<CheckResult> unknown = unknown(wanted, ApiWords.firstLine(String.valueOf(why)));
+      try {
+        return unknown.stream().map(this::withWebhook).toList();
+      } catch (KubernetesClientException _) {
+        return unknown;
+      }
     }
   }
 
@@ -169,7 +164,7 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
     }
     if (kinds.contains(Kind.AGGREGATED_API)) {
       for (CheckReads.AggregatedApi api : reads.aggregatedApis()) {
-        if (scope.since().filter(api.created()::isAfter).isEmpty()) {
+        if (scope.times().filter(it -> api.created().isAfter(it.run())).isEmpty()) {
           services.put(api.name(), api.service());
           requests.put(new Check(Kind.AGGREGATED_API, "", api.name()), it -> it.serves(api.path()));
         }
@@ -183,7 +178,11 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
             .filter(server -> !scope.excludedNodes().contains(server.node()))
             .toList();
     for (CheckResult result : inParallel(expected, server -> through(server, requests, scope))) {
-      results.add(withBackend(result, Optional.ofNullable(services.get(result.check().target()))));
+      String service = services.get(result.check().target());
+      results.add(
+          service != null && result.status() == CheckResult.Status.FAILED
+              ? withBackend(result, service)
+              : result);
     }
     return results;
   }
@@ -203,17 +202,17 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
     return results;
   }
 
-  /// An API or webhook without a pod fails because of its workload, which has its own check.
-  private CheckResult withBackend(CheckResult result, Optional<String> ofApi) {
-    if (result.status() != CheckResult.Status.FAILED) {
-      return result;
-    }
+  /// A webhook that is down also rejects the test pods.
+  private CheckResult withWebhook(CheckResult result) {
     Matcher webhook = WEBHOOK_SERVICE.matcher(result.detail());
-    Optional<String> service =
-        webhook.find() ? Optional.of(webhook.group(2) + "/" + webhook.group(1)) : ofApi;
-    return service.isPresent() && !reads.hasReadyEndpoint(service.get())
-        ? result.forOtherCause("Service " + service.get() + " has no ready endpoint")
-        : result;
+    return webhook.find() ? withBackend(result, webhook.group(2) + "/" + webhook.group(1)) : result;
+  }
+
+  /// An API or webhook without a pod fails because of its workload, which has its own check.
+  private CheckResult withBackend(CheckResult result, String service) {
+    return reads.hasReadyEndpoint(service)
+        ? result
+        : result.forOtherCause("Service " + service + " has no ready endpoint");
   }
 
   /// A run that changes the endpoint verifies the new one itself, and may retire the old one.
@@ -273,7 +272,7 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
       return List.of();
     }
     return reads
-        .nodeLeases(node.filter(_ -> !scope.wholeCluster()), scope.since().isPresent())
+        .nodeLeases(node.filter(_ -> !scope.wholeCluster()), scope.times().isPresent())
         .stream()
         .filter(it -> !scope.excludedNodes().contains(it.check().target()))
         .toList();
@@ -284,8 +283,8 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
     if (!scope.wholeCluster() && node.isEmpty()) {
       return List.of();
     }
-    return reads.evictions(node.filter(_ -> !scope.wholeCluster()), scope.since()).stream()
-        .filter(it -> scope.since().isEmpty() || !scope.excludedNodes().contains(it.check().via()))
+    return reads.evictions(node.filter(_ -> !scope.wholeCluster()), scope.changesSince()).stream()
+        .filter(it -> scope.times().isEmpty() || !scope.excludedNodes().contains(it.check().via()))
         .map(result ->
             wasUnderPressure(result.check().via())
                 ? result.forOtherCause("the node was under pressure before the run")
@@ -301,7 +300,7 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
 
   private List<CheckResult> workloads(Scope scope) {
     if (scope.wholeCluster()) {
-      return reads.workloads(scope.since());
+      return reads.workloads(scope.changesSince());
     }
     HostChange change = scope.change().orElseThrow();
     Map<String, String> gone = new HashMap<>(change.workloads());
@@ -309,7 +308,8 @@ public final class LiveChecks implements CheckProbes, AutoCloseable {
       gone.keySet().removeAll(reads.readyWorkloadsOn(change.node()).keySet());
     }
     return inParallel(
-        gone.entrySet(), it -> List.of(reads.workload(it.getKey(), it.getValue(), scope.since())));
+        gone.entrySet(),
+        it -> List.of(reads.workload(it.getKey(), it.getValue(), scope.changesSince())));
   }
 
   private Optional<String> changedNode(Scope scope) {

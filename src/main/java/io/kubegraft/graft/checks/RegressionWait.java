@@ -7,17 +7,20 @@ import io.kubegraft.graft.step.Work;
 import io.kubegraft.problem.Code;
 import io.kubegraft.problem.Next;
 import io.kubegraft.time.Clock;
+import io.kubegraft.time.Deadline;
 import io.kubegraft.time.TimeLimits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Repeats the kinds of checks that fail until they pass, or one has failed for longer than its
-/// kind needs to recover from a harmless restart.
+/// Repeats failed checks until each has passed once, or one has failed for longer than its kind
+/// needs to recover from a harmless restart.
 ///
 /// @param workloadLimit `--drain-timeout`
 record RegressionWait(CheckProbes probes, Clock clock, Duration workloadLimit) {
@@ -26,6 +29,41 @@ record RegressionWait(CheckProbes probes, Clock clock, Duration workloadLimit) {
   /// @param results the latest of each check
   /// @param regressions empty if the checks have passed
   record Outcome(List<CheckResult> results, List<CheckResult> regressions) {}
+
+  /// Runs all checks without a baseline. One lost request, or a controller that has just restarted,
+  /// must not exempt a check for a whole run.
+  List<CheckResult> firstResults(Set<String> excludedNodes) {
+    CheckProbes.Scope scope = CheckProbes.Scope.beforeRun(excludedNodes);
+    List<CheckResult> results = new ArrayList<>(probes.run(scope));
+    Deadline election = Deadline.in(Duration.ofSeconds(30), clock);
+    for (int attempt = 1; ; attempt++) {
+      Set<Check.Kind> kinds = EnumSet.noneOf(Check.Kind.class);
+      for (CheckResult result : results) {
+        if (deservesRetry(result, attempt, election)) {
+          kinds.add(result.check().kind());
+        }
+      }
+      if (kinds.isEmpty() && !Thread.currentThread().isInterrupted()) {
+        return results;
+      }
+      pause();
+      results.removeIf(it -> kinds.contains(it.check().kind()));
+      results.addAll(probes.run(scope.only(check -> kinds.contains(check.kind()))));
+    }
+  }
+
+  private static boolean deservesRetry(CheckResult result, int attempt, Deadline election) {
+    Check.Kind kind = result.check().kind();
+    boolean failed = result.status() == CheckResult.Status.FAILED;
+    if (failed && (kind == Check.Kind.SCHEDULER || kind == Check.Kind.CONTROLLER_MANAGER)) {
+      return !election.passed();
+    }
+    // These only read a status, which a second read would not change.
+    boolean status = kind == Check.Kind.WORKLOAD || kind == Check.Kind.NODE_LEASE;
+    return attempt == 1
+        && (result.status() == CheckResult.Status.UNKNOWN
+            || (failed && !status && result.isWorthReporting()));
+  }
 
   /// @param blame selects the regressions among results
   Outcome await(
@@ -42,12 +80,21 @@ record RegressionWait(CheckProbes probes, Clock clock, Duration workloadLimit) {
       }
       progress.at("waiting: " + failing.getFirst().inWords());
       pause();
+      Set<Check> pending = failing.stream().map(CheckResult::check).collect(Collectors.toSet());
       Set<Check.Kind> kinds =
           failing.stream().map(it -> it.check().kind()).collect(Collectors.toSet());
       kinds.forEach(latest::remove);
       results = probes.run(scope.only(check -> kinds.contains(check.kind())));
-      failing = blame.apply(results);
+      failing = blame.apply(results).stream().filter(it -> isPending(it, pending)).toList();
     }
+  }
+
+  /// `Check.of(kind)` is the result of a whole kind that could not be read.
+  private static boolean isPending(CheckResult result, Set<Check> pending) {
+    Check whole = Check.of(result.check().kind());
+    return pending.contains(result.check())
+        || pending.contains(whole)
+        || result.check().equals(whole);
   }
 
   private Duration limit(CheckResult result) {
@@ -73,7 +120,7 @@ record RegressionWait(CheckProbes probes, Clock clock, Duration workloadLimit) {
     return TimeLimits.stretched(Duration.ofSeconds(seconds));
   }
 
-  void pause() {
+  private void pause() {
     try {
       clock.sleep(PAUSE);
     } catch (InterruptedException e) {

@@ -47,6 +47,9 @@ public record VirtualIpHandover(
   /// kube-vip's lease lasts 5 or 15 s by default.
   private static final Duration TAKEOVER_LIMIT = Duration.ofSeconds(45);
 
+  /// Nobody has the address while keepalived is stopped and no backup takes over.
+  private static final Duration VRRP_LIMIT = Duration.ofSeconds(5);
+
   /// A new kube-vip leader may send its first gratuitous ARP only at the next 3 s tick.
   private static final Duration ANNOUNCEMENT = Duration.ofMillis(3_500);
 
@@ -69,7 +72,8 @@ public record VirtualIpHandover(
           return super.act(progress);
         }
         List<VirtualIpHost> candidates = candidates(step.host(), progress);
-        if (candidates.isEmpty()) {
+        // With two holders, a takeover could not be seen.
+        if (candidates.isEmpty() || candidates.stream().anyMatch(VirtualIpHost::holds)) {
           return super.act(progress);
         }
         if (keepalived) {
@@ -130,7 +134,7 @@ public record VirtualIpHandover(
     own.run("freeze_kube_vip " + TIMER_SECONDS);
     Optional<String> failure;
     try (Heartbeat _ = new Heartbeat(HEARTBEAT, true, () -> own.run("extend"))) {
-      failure = awaitTakeover(candidates, progress);
+      failure = awaitTakeover(candidates, TAKEOVER_LIMIT, progress);
       if (failure.isEmpty()) {
         Waiting.pause(ANNOUNCEMENT, "interrupted while the virtual IP moved", Next.apply());
       }
@@ -148,7 +152,7 @@ public record VirtualIpHandover(
     String done;
     try (Heartbeat _ = new Heartbeat(HEARTBEAT, false, () -> own.run("extend"))) {
       Optional<String> failure =
-          awaitTakeover(candidates, progress).or(() -> awaitEndpoint(own, progress));
+          awaitTakeover(candidates, VRRP_LIMIT, progress).or(() -> awaitEndpoint(own, progress));
       if (failure.isPresent()) {
         own.run("resume_keepalived");
         failUnlessAccepted(own.host().name(), candidates, failure.get());
@@ -160,8 +164,9 @@ public record VirtualIpHandover(
     return done;
   }
 
-  private Optional<String> awaitTakeover(List<VirtualIpHost> candidates, Progress progress) {
-    return new Waiting(TAKEOVER_LIMIT, PAUSE, progress)
+  private Optional<String> awaitTakeover(
+      List<VirtualIpHost> candidates, Duration limit, Progress progress) {
+    return new Waiting(limit, PAUSE, progress)
         .timeout(
             () ->
                 candidates.stream().anyMatch(VirtualIpHost::holds)

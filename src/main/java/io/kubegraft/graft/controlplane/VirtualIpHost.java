@@ -10,12 +10,16 @@ import io.kubegraft.remote.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The functions of `virtual-ip.sh`, on one control plane.
 ///
 /// @param addresses of the control plane endpoint
 public record VirtualIpHost(Host host, List<String> addresses) {
   private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private static final Pattern HOLDS_BACK =
+      Pattern.compile("(?m)^\\s*(nopreempt|track_(script|process|file))\\b");
 
   public VirtualIpRole role() {
     List<String> facts = run("inspect").lines().toList();
@@ -28,15 +32,20 @@ public record VirtualIpHost(Host host, List<String> addresses) {
             facts.contains("keepalived-pod") ? Manager.KEEPALIVED_POD : Manager.KEEPALIVED,
             !facts.contains("keepalived-paused"),
             holds,
-            config.get().hasOtherThan(addresses));
+            config.get().hasOtherThan(addresses),
+            config.get().texts().values().stream()
+                .noneMatch(text -> HOLDS_BACK.matcher(text).find()));
       }
     }
     boolean running = facts.contains("kube-vip-running");
+    Manager kubeVip =
+        facts.contains("kube-vip-routed") ? Manager.ROUTED_KUBE_VIP : Manager.KUBE_VIP;
     return new VirtualIpRole(
-        running || facts.contains("kube-vip-manifest") ? Manager.KUBE_VIP : Manager.NONE,
+        running || facts.contains("kube-vip-manifest") ? kubeVip : Manager.NONE,
         running,
         holds,
-        facts.contains("kube-vip-services"));
+        facts.contains("kube-vip-services"),
+        false);
   }
 
   boolean holds() {

@@ -24,7 +24,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Makes the pods of kube-proxy or of cluster DNS load their ConfigMap.
-record AddonPods(KubeApi api, Store store, Work.Progress progress) {
+///
+/// @param canary the preferred node for the first new kube-proxy
+record AddonPods(KubeApi api, Store store, String canary, Work.Progress progress) {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Next LOOK = Next.kubectl("-n kube-system get pods -o wide").thenApply();
@@ -81,7 +83,9 @@ record AddonPods(KubeApi api, Store store, Work.Progress progress) {
             .collect(Collectors.toSet());
     api.kubeProxy().pods().stream()
         .filter(it -> readyNodes.contains(it.node()))
-        .max(Comparator.comparing(KubeProxyPod::node))
+        .max(
+            Comparator.comparing((KubeProxyPod it) -> it.node().equals(canary))
+                .thenComparing(KubeProxyPod::node))
         .ifPresent(old -> {
           api.settingsApi().deletePod(old.name());
           AtomicInteger readyChecks = new AtomicInteger();

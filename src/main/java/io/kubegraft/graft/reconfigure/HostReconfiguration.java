@@ -83,7 +83,7 @@ public final class HostReconfiguration {
     return Work.of(progress -> {
       try {
         return action.store().isConfigMap()
-            ? new MapReconfiguration(cluster.api(), action).apply(checks, progress)
+            ? new MapReconfiguration(cluster.api(), action).apply(host.name(), checks, progress)
             : new HostReconfiguration(cluster, host, action, read(cluster.api(), host, action))
                 .apply(checks, progress);
       } catch (IllegalArgumentException e) {
@@ -234,17 +234,21 @@ public final class HostReconfiguration {
   }
 
   /// The component itself works by now, so its log would not explain a regression.
-  private void checkCluster(Consumer<Work.Progress> checks, Runnable restore, Work.Progress progress) {
+  private void checkCluster(
+      Consumer<Work.Progress> checks, Runnable restore, Work.Progress progress) {
     Optional<String> regression = Rollback.failureOf(() -> checks.accept(progress));
     if (regression.isPresent()) {
       throw new StepException(
           Code.REGRESSION,
           Edit.mask(regression.get() + "\n" + rollBack(restore, checks, progress), edits),
-          Reconfigure.FIX);
+          Reconfigure.FIX.then(
+              Next.applyWith("--rollback")
+                  .as("if the checks still fail: other hosts have the change")));
     }
   }
 
-  private StepException failed(String why, RollbackTimer timer, Consumer<Work.Progress> checks, Work.Progress progress) {
+  private StepException failed(
+      String why, RollbackTimer timer, Consumer<Work.Progress> checks, Work.Progress progress) {
     String log = component.log().map(text -> Rollback.log(() -> text)).orElse("");
     String result = rollBack(timer::rollBack, checks, progress);
     return new StepException(
@@ -257,7 +261,8 @@ public final class HostReconfiguration {
   }
 
   /// @return the result, as a sentence
-  private String rollBack(Runnable restore, Consumer<Work.Progress> checks, Work.Progress progress) {
+  private String rollBack(
+      Runnable restore, Consumer<Work.Progress> checks, Work.Progress progress) {
     progress.at("rolling back");
     return Rollback.to(
         "the old settings",

@@ -50,7 +50,8 @@ public record MapReconfiguration(KubeApi api, Reconfigure action) {
         .collect(Collectors.toSet());
   }
 
-  String apply(Consumer<Work.Progress> checks, Work.Progress progress) {
+  /// @param coordinator the node from which the cluster checks use the network
+  String apply(String coordinator, Consumer<Work.Progress> checks, Work.Progress progress) {
     String name = action.store().configMap();
     SettingsApi settings = api.settingsApi();
     ConfigFiles original = new ConfigFiles(action.store(), read(api, List.of(action.store())));
@@ -80,7 +81,7 @@ public record MapReconfiguration(KubeApi api, Reconfigure action) {
     Instant written = Instant.parse(record.getOrDefault(name + WRITTEN, now.toString()));
     String old = record.getOrDefault(name + OLD_TEXT, before);
     replace(before, after);
-    AddonPods pods = new AddonPods(api, action.store(), progress);
+    AddonPods pods = new AddonPods(api, action.store(), coordinator, progress);
     Optional<String> failure =
         Rollback.failureOf(() -> {
           pods.tryOut(written, after.equals(old));

@@ -15,11 +15,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The cluster checks that only read objects, and the ConfigMap for their baseline.
 ///
@@ -34,6 +37,12 @@ public final class CheckReads {
   /// A pod fails with these reasons because of a reboot, or by its own fault.
   private static final Set<String> EXPECTED_REASONS =
       Set.of("", "Terminated", "Shutdown", "NodeShutdown", "DeadlineExceeded", "Preempting");
+
+  private static final Pattern BACK_OFF =
+      Pattern.compile("back-off (?:(\\d{1,3})m)?(\\d{1,3})s restarting");
+
+  /// Failures in more namespaces are no coincidence.
+  private static final int INSPECTED_NAMESPACES = 20;
 
   private static final TokenFilter WORKLOAD =
       JsonPages.fields(
@@ -58,6 +67,7 @@ public final class CheckReads {
           "status/phase",
           "status/reason",
           "status/message",
+          "status/containerStatuses/state/waiting/message",
           "status/conditions/type",
           "status/conditions/status");
   private static final TokenFilter LEASE =
@@ -80,7 +90,8 @@ public final class CheckReads {
 
   /// Every Deployment, StatefulSet and DaemonSet.
   ///
-  /// @param since when the run began
+  /// @param since a workload that was edited after this time, or crashing before it, fails for its
+  ///   own reasons
   public List<CheckResult> workloads(Optional<Instant> since) {
     List<CheckResult> results = new ArrayList<>();
     for (String kind : WORKLOAD_KINDS) {
@@ -88,7 +99,40 @@ public final class CheckReads {
           new JsonPages(client, "/apis/apps/v1/" + resource(kind), WORKLOAD)
               .all(json -> workload(fullName(json), json, since)));
     }
-    return results;
+    return since.isEmpty() ? results : withEarlierCrashes(results, since.get());
+  }
+
+  /// A pod that crashes every few minutes is ready in between, and may have passed the baseline.
+  private List<CheckResult> withEarlierCrashes(List<CheckResult> results, Instant since) {
+    Set<String> crashing = new HashSet<>();
+    results.stream()
+        .filter(it -> it.status() == CheckResult.Status.FAILED)
+        .map(it -> it.check().target().split("/", 2)[0])
+        .distinct()
+        .limit(INSPECTED_NAMESPACES)
+        .flatMap(namespace -> pods("metadata.namespace=" + namespace).stream())
+        .filter(pod -> time.instant().minus(crashLoopAge(pod)).isBefore(since))
+        .forEach(pod -> crashing.addAll(workloadsOf(pod).keySet()));
+    return results.stream()
+        .map(it ->
+            it.status() == CheckResult.Status.FAILED && crashing.contains(it.check().target())
+                ? it.forOtherCause("it was already crashing")
+                : it)
+        .toList();
+  }
+
+  /// A kubelet's back-off doubles from 10 s, so the earlier ones add up to the current one, less 10
+  /// s.
+  private static Duration crashLoopAge(JsonNode pod) {
+    long seconds = 0;
+    for (JsonNode container : pod.at("/status/containerStatuses")) {
+      Matcher backOff = BACK_OFF.matcher(container.at("/state/waiting/message").asText());
+      if (backOff.find()) {
+        long minutes = backOff.group(1) == null ? 0 : Long.parseLong(backOff.group(1));
+        seconds = Math.max(seconds, 60 * minutes + Long.parseLong(backOff.group(2)) - 10);
+      }
+    }
+    return Duration.ofSeconds(seconds);
   }
 
   /// One workload; see {@link HostChange#workloads}.
@@ -117,7 +161,7 @@ public final class CheckReads {
     }
     CheckResult failed = CheckResult.failed(check, "0 of " + wanted + " pods are ready");
     return since.isPresent() && !lastEdit(json).isBefore(since.get())
-        ? failed.forOtherCause("it was edited during the run")
+        ? failed.forOtherCause("it was edited meanwhile")
         : failed;
   }
 
@@ -142,17 +186,22 @@ public final class CheckReads {
               .anyMatch(it ->
                   it.path("type").asText().equals("Ready")
                       && it.path("status").asText().equals("True"));
-      if (!ready || pod.path("metadata").has("deletionTimestamp")) {
-        continue;
+      if (ready && !pod.path("metadata").has("deletionTimestamp")) {
+        workloads.putAll(workloadsOf(pod));
       }
-      for (JsonNode json : pod.at("/metadata/ownerReferences")) {
-        PodInfo.Owner owner =
-            new PodInfo.Owner(json.path("kind").asText(), json.path("name").asText());
-        if (json.path("apiVersion").asText().equals("apps/v1")) {
-          workloads.put(
-              pod.at("/metadata/namespace").asText() + "/" + owner.workload(),
-              owner.kind() + "/" + owner.name());
-        }
+    }
+    return workloads;
+  }
+
+  private static Map<String, String> workloadsOf(JsonNode pod) {
+    Map<String, String> workloads = new HashMap<>();
+    for (JsonNode json : pod.at("/metadata/ownerReferences")) {
+      PodInfo.Owner owner =
+          new PodInfo.Owner(json.path("kind").asText(), json.path("name").asText());
+      if (json.path("apiVersion").asText().equals("apps/v1")) {
+        workloads.put(
+            pod.at("/metadata/namespace").asText() + "/" + owner.workload(),
+            owner.kind() + "/" + owner.name());
       }
     }
     return workloads;
@@ -168,9 +217,11 @@ public final class CheckReads {
       String reason = pod.at("/status/reason").asText();
       String message = ApiWords.firstLine(pod.at("/status/message").asText());
       boolean overOwnLimit = reason.equals("Evicted") && !message.contains("The node ");
-      // The scheduler and a kubelet sometimes disagree for a moment about a new pod.
+      // The scheduler does not know all that a kubelet and its device plugins require of a new pod.
       boolean lostRace =
-          reason.startsWith("OutOf") && since.isPresent() && !lastEdit(pod).isBefore(since.get());
+          reason.matches("OutOf.*|UnexpectedAdmissionError|TopologyAffinityError")
+              && since.isPresent()
+              && !lastEdit(pod).isBefore(since.get());
       if (!EXPECTED_REASONS.contains(reason) && !overOwnLimit && !lostRace) {
         Check check = new Check(Kind.EVICTION, pod.at("/spec/nodeName").asText(), fullName(pod));
         results.add(CheckResult.failed(check, reason + ": " + message));

@@ -90,7 +90,8 @@ public final class CheckSchedule {
     if (changesServers(step)) {
       return true;
     }
-    if (joining.contains(step.host())) {
+    // A host that is replaced in place is drained before it joins again.
+    if (joining.contains(step.host()) && !step.drains()) {
       return false;
     }
     return step.disruptsSomething()

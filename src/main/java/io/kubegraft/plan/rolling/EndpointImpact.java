@@ -10,6 +10,7 @@ import io.kubegraft.plan.role.HostPort;
 import io.kubegraft.plan.step.Disruption;
 import io.kubegraft.plan.step.Effect;
 import io.kubegraft.plan.step.Impact;
+import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class EndpointImpact {
         || step.action().has(Effect.Demotes.class)
         || (step.disrupts() instanceof Disruption.Restarts it && it.includesApiServer())
         || step.restarted().contains(ApiFront.KUBE_VIP)
+        || (stackedEtcd
+            && step.action().has(Effect.Repairs.class)
+            && step.disrupts() instanceof Disruption.Stops)
         || (stackedEtcd && step.restarted().contains(Disruption.Restarts.ETCD));
   }
 
@@ -70,10 +74,15 @@ public final class EndpointImpact {
     if (candidates == 1 && !joins) {
       return Optional.of(down + "no other control plane can take it over");
     }
+    if (role.manager() == Manager.ROUTED_KUBE_VIP) {
+      return Optional.of(down + "kube-vip does not announce it by ARP, so it is not handed over");
+    }
+    if (role.preempts() && step.part().phase() == Phase.REBOOT) {
+      return Optional.of(
+          down
+              + "keepalived has neither nopreempt nor a track script, and may take it back at boot");
+    }
     if (role.manager() == Manager.KUBE_VIP) {
-      if (virtualIp.roles().values().stream().noneMatch(VirtualIpRole::holds)) {
-        return Optional.of(down + "kube-vip does not announce it by ARP, so it is not handed over");
-      }
       return role.shared()
           ? Optional.of(
               "down at %s for up to 3 s when kube-vip, which also serves Services, hands over its addresses"

@@ -80,6 +80,9 @@ public sealed interface Effect {
   /// Makes API servers reject the service account tokens that were issued before.
   record InvalidatesTokens() implements Effect {}
 
+  /// Deletes what a rollback of earlier steps would need.
+  record PreventsRollback() implements Effect {}
+
   /// Makes its host give up the virtual IP permanently.
   record ReleasesVirtualIp() implements Effect {}
 

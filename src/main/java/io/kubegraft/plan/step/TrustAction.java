@@ -335,7 +335,12 @@ public sealed interface TrustAction extends Action {
     @Override
     public Handling handling() {
       return new Handling(
-          "forget-key", OPEN, IF_IT_DISRUPTS, WITHOUT_WATCH, CHANGES_HOST, List.of());
+          "forget-key",
+          OPEN,
+          IF_IT_DISRUPTS,
+          WITHOUT_WATCH,
+          CHANGES_HOST,
+          List.of(new Effect.PreventsRollback()));
     }
 
     @Override

@@ -18,6 +18,7 @@ api_kube_vip() (
 inspect() {
   for pid in $(api_kube_vip); do
     echo kube-vip-running
+    if enabled "$pid" bgp_enable bgp || ! enabled "$pid" vip_arp arp; then echo kube-vip-routed; fi
     if enabled "$pid" svc_enable services; then echo kube-vip-services; fi
   done
   if grep -qs cp_enable /etc/kubernetes/manifests/kube-vip.y*ml; then echo kube-vip-manifest; fi

@@ -3,6 +3,7 @@ package io.kubegraft.cluster.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubegraft.cluster.checks.Check.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,14 @@ class BlameTest {
 
   private static HostChange change(boolean clusterWide) {
     return new HostChange(
-        "a", "a", "", clusterWide, false, Map.of("shop/web", "ReplicaSet/web-1"), Optional.empty());
+        "a",
+        "a",
+        "",
+        clusterWide,
+        false,
+        Map.of("shop/web", "ReplicaSet/web-1"),
+        NOW,
+        Optional.empty());
   }
 
   private static Baseline after(HostChange change, CheckResult... before) {
@@ -88,6 +96,16 @@ class BlameTest {
 
     assertThat(stops(baseline, CheckResult.failed(new Check(Kind.WRITE, "new", ""), ""))).isFalse();
     assertThat(stops(baseline, CheckResult.failed(new Check(Kind.WRITE, "cp2", ""), ""))).isTrue();
+  }
+
+  @Test
+  void anEditHoursBeforeAChangeDoesNotExcuseAWorkload() {
+    Instant start = NOW.minus(Duration.ofHours(3));
+    Baseline baseline =
+        Baseline.of("", start, List.of(), List.of(), Set.of()).with(change(false), NOW);
+
+    assertThat(baseline.times(NOW.plusSeconds(600)))
+        .isEqualTo(new Baseline.Times(start, NOW.minusSeconds(120)));
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.kubegraft.cluster.ClusterState;
+import io.kubegraft.cluster.certificates.Rotated;
 import io.kubegraft.cluster.checks.Baseline;
 import io.kubegraft.cluster.checks.Check;
 import io.kubegraft.cluster.checks.Check.Kind;
@@ -20,6 +21,7 @@ import io.kubegraft.plan.step.CertificateAction;
 import io.kubegraft.plan.step.Phase;
 import io.kubegraft.plan.step.Step;
 import io.kubegraft.plan.step.StepList;
+import io.kubegraft.plan.step.TrustAction;
 import io.kubegraft.plan.step.WorkloadTerms;
 import io.kubegraft.problem.Code;
 import io.kubegraft.run.Event;
@@ -340,6 +342,53 @@ class ClusterChecksTest {
   }
 
   @Test
+  void aRepeatedCanaryFailsOnTheDamageThatItCausedBeforeTheKill() {
+    killAfterHarmfulCanary();
+
+    assertThat(run("k8s-node1", "k8s-node2")).isFalse();
+    assertThat(messages.getFirst()).startsWith("checks that passed before fail");
+  }
+
+  @Test
+  void theOldKeyIsNotDeletedWhileAnEarlierRunsDamageLasts() {
+    killAfterHarmfulCanary();
+    Action forget = new TrustAction.Forget(Rotated.CA, new TrustAction.Pair("k8s-node1", "", ""));
+    Step step = new StepList().in(Phase.DROP_REST).add("k8s-node1", forget, "", List.of());
+
+    assertThatThrownBy(() -> work(checks(SmallPlans.of(step)), step).awaitTurn((_, _, _) -> {}))
+        .hasMessageContaining("this step was not started");
+  }
+
+  @Test
+  void twoWorkloadsThatAreNeverReadyTogetherStopNothing() {
+    sideEffects =
+        Map.of(
+            "k8s-node1",
+            () ->
+                cluster.beforeRun =
+                    () -> {
+                      cluster.fail(cluster.runs % 2 == 0 ? WEB : OTHER);
+                      cluster.heal(cluster.runs % 2 == 0 ? OTHER : WEB);
+                    });
+
+    assertThat(run("k8s-node1", "k8s-node2")).isTrue();
+  }
+
+  @Test
+  void oneLostRequestDoesNotExemptACheckForTheRun() {
+    cluster.fail(TOKEN);
+    cluster.beforeRun =
+        () -> {
+          if (cluster.runs == 2) {
+            cluster.heal(TOKEN);
+          }
+        };
+    sideEffects = Map.of("k8s-node1", () -> cluster.fail(TOKEN));
+
+    assertThat(run("k8s-node1")).isFalse();
+  }
+
+  @Test
   void anEvictionStopsOnlyOneRun() {
     Check evicted = new Check(Kind.EVICTION, "k8s-node4", "shop/web-1-a");
     sideEffects = Map.of("k8s-node4", () -> cluster.fail(evicted));
@@ -366,7 +415,8 @@ class ClusterChecksTest {
         Baseline.of(command, START, List.of("issuer"), idle, Set.of())
             .tolerating(List.of(WEB))
             .with(
-                new HostChange("h", "n", "x", true, true, Map.of("a/b", "c/d"), Optional.of(START)),
+                new HostChange(
+                    "h", "n", "x", true, true, Map.of("a/b", "c/d"), START, Optional.of(START)),
                 START);
     BaselineStore store = new BaselineStore(cluster, time);
 

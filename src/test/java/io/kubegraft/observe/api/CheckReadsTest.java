@@ -73,6 +73,7 @@ class CheckReadsTest {
     "NodeAffinity, 'Pod was rejected: Predicate NodeAffinity failed', 09:00, true",
     "OutOfpods, 'Pod was rejected', 09:00, true",
     "OutOfpods, 'Pod was rejected', 10:01, false",
+    "UnexpectedAdmissionError, 'Pod was rejected: Allocate failed', 10:01, false",
     "Evicted, 'Usage of EmptyDir volume cache exceeds the limit 1Gi.', 09:00, false",
     "Terminated, 'Pod was terminated in response to imminent node shutdown.', 09:00, false",
     "'', '', 09:00, false"
@@ -89,6 +90,28 @@ class CheckReadsTest {
 
     assertThat(api.checkReads().evictions(Optional.of("a"), SINCE)).hasSize(counts ? 1 : 0);
     assertThat(api.checkReads().evictions(Optional.of("b"), SINCE)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40s, FAILED", "5m0s, FAILED_FOR_OTHER_CAUSE"})
+  void aCrashLoopThatIsOlderThanTheChangeHasAnotherCause(String backOff, Status status) {
+    server.put(
+        "/apis/apps/v1/namespaces/shop/deployments/web",
+        """
+        {"metadata": {"name": "web", "namespace": "shop"}, "spec": {"replicas": 1}}
+        """);
+    server.put(
+        "/api/v1/namespaces/shop/pods/web-5f7-a",
+        """
+        {"metadata": {"name": "web-5f7-a", "namespace": "shop",
+          "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-5f7"}]},
+         "status": {"containerStatuses": [{"state": {"waiting": {"message": "back-off %s restarting failed container"}}}]}}
+        """
+            .formatted(backOff));
+
+    assertThat(api.checkReads().workloads(Optional.of(api.time().instant().minusSeconds(150))))
+        .extracting(CheckResult::status)
+        .containsExactly(status);
   }
 
   @ParameterizedTest

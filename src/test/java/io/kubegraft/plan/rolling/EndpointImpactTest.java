@@ -26,7 +26,7 @@ class EndpointImpactTest {
     "KUBE_VIP, NONE, true, false, 6443, no other control plane can take it over",
     "KEEPALIVED, NONE, true, false, 6443, no other control plane can take it over",
     "KUBE_VIP, KUBE_VIP, true, true, 6443, also serves Services",
-    "KUBE_VIP, KUBE_VIP, false, false, 6443, does not announce it by ARP",
+    "ROUTED_KUBE_VIP, ROUTED_KUBE_VIP, true, false, 6443, does not announce it by ARP",
     "KEEPALIVED, KEEPALIVED, true, true, 6443, has other addresses",
     "KEEPALIVED_POD, KEEPALIVED_POD, true, false, 6443, runs in a pod",
     "NONE, NONE, true, false, 6443, neither kube-vip nor keepalived",
@@ -53,8 +53,8 @@ class EndpointImpactTest {
             "10.200.70.10:" + port,
             List.of("10.200.70.10"),
             Map.of(
-                "k8s-node1", new VirtualIpRole(own, true, holds, shared),
-                "k8s-node2", new VirtualIpRole(other, true, false, shared)));
+                "k8s-node1", new VirtualIpRole(own, true, holds, shared, false),
+                "k8s-node2", new VirtualIpRole(other, true, false, shared, false)));
 
     assertThat(EndpointImpact.of(SmallPlans.of(restart), state, address))
         .hasSize(words.isEmpty() ? 0 : 1)
