@@ -117,7 +117,7 @@ public final class Watch implements Consumer<Event>, AutoCloseable {
   public void measureEndpoint(String endpoint) {
     Probed probed = probes.controlPlaneEndpoint(endpoint);
     // The first request of a process is slow.
-    if (!probed.read(TRY).answered() && !probed.read(TRY).answered()) {
+    if (!probed.read(TRY.multipliedBy(3)).answered()) {
       LOG.log(System.Logger.Level.WARNING, "{0} does not respond, so it is not measured", endpoint);
       return;
     }
