@@ -49,6 +49,9 @@ public record CheckResult(Check check, Status status, String detail) {
   }
 
   public String inWords() {
-    return check.inWords() + (status == Status.UNKNOWN ? " can't be checked (" : " (") + detail + ")";
+    return check.inWords()
+        + (status == Status.UNKNOWN ? " can't be checked (" : " (")
+        + detail
+        + ")";
   }
 }
