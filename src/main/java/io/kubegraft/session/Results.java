@@ -10,10 +10,10 @@ import io.kubegraft.run.Event;
 import io.kubegraft.run.Runner.HostEnd;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// From how each host and step ended to how the run did, and to the exit code.
 public final class Results {
@@ -29,11 +29,11 @@ public final class Results {
     List<String> behind = new ArrayList<>();
     boolean done = false;
     // The final check's host may have no other step.
-    Set<String> changed =
-        plan.steps().stream()
-            .filter(step -> step.part().phase() != Phase.RECHECK)
-            .map(Step::host)
-            .collect(Collectors.toSet());
+    Set<String> onlyChecked = new HashSet<>();
+    plan.steps().forEach(step -> onlyChecked.add(step.host()));
+    plan.steps().stream()
+        .filter(step -> step.part().phase() != Phase.RECHECK)
+        .forEach(step -> onlyChecked.remove(step.host()));
     boolean news = hasNews(plan, undone);
     for (var end : ends.entrySet()) {
       String host = end.getKey();
@@ -60,7 +60,7 @@ public final class Results {
       } else if (!all && news) {
         behind.add(host);
       }
-      done |= (all && changed.contains(host)) || (newcomer && serves) || out;
+      done |= (all && !onlyChecked.contains(host)) || (newcomer && serves) || out;
     }
     Event.Outcome outcome;
     if (ends.containsValue(HostEnd.INTERRUPTED)) {

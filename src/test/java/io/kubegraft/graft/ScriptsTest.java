@@ -35,9 +35,10 @@ class ScriptsTest {
     assertThat(first).isNotEmpty().allMatch(line -> line.matches("# [a-z].*"));
   }
 
-  /// An etcd in service would wait for the disk meanwhile.
+  /// An etcd in service would wait for the disk meanwhile. A reset flushes the volumes of a cluster
+  /// that it is about to destroy.
   @Test
-  void onlyTheStepsOfARecoveryWriteEverythingToDisk() throws IOException {
+  void onlyARecoveryAndAResetWriteEverythingToDisk() throws IOException {
     List<String> writeEverything = new ArrayList<>();
     for (Path source : sources("graft", "observe", "remote")) {
       if (SYNC_OF_EVERYTHING.matcher(Files.readString(source)).find()) {
@@ -47,7 +48,12 @@ class ScriptsTest {
 
     assertThat(writeEverything)
         .containsExactlyInAnyOrder(
-            "copy-data.sh", "force-new-cluster.sh", "restore.sh", "move-aside.sh");
+            "copy-data.sh",
+            "force-new-cluster.sh",
+            "restore.sh",
+            "move-aside.sh",
+            "unmount.sh",
+            "VolumeMounts.java");
   }
 
   private static List<Path> sources(String... folders) throws IOException {

@@ -103,6 +103,31 @@ class ResultsTest {
   }
 
   @Test
+  void aFinalCheckThatNeverRanDoesNotMakeAFailedRunPartial() {
+    Step check =
+        new Step(
+            "check-cluster/cp",
+            new Part(Phase.RECHECK, ""),
+            "cp",
+            List.of("join/a"),
+            Disruption.none(),
+            "",
+            new Action.CheckCluster(false));
+    Plan plan =
+        new Plan(List.of(join("a"), check), List.of(), List.of(), List.of(), new TreeSet<>());
+
+    Event.RunResult result =
+        Results.of(
+            Map.of("a", HostEnd.FAILED, "cp", HostEnd.GRAFTED),
+            plan,
+            Set.of("join/a", check.id()),
+            Set.of(),
+            Duration.ZERO);
+
+    assertThat(result.outcome()).isEqualTo(Event.Outcome.FAILED);
+  }
+
+  @Test
   void aNewcomerThatServesIsInServiceThoughItsProxyWaitsForOthers() {
     Step proxy =
         new Step(
