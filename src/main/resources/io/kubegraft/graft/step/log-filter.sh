@@ -3,6 +3,11 @@
 # It also joins the lines of a multi-line klog value. A line may start with the three words that
 # `journalctl -o short-unix` or a container runtime puts before it.
 without_traces() {
+  # On a host without awk, an unfiltered log is better than none.
+  awk 'BEGIN {}' 2>/dev/null </dev/null || {
+    cat
+    return
+  }
   awk '
     { text = $0; sub(/^[0-9][^ ]* [^ ]+ [^ ]+( |$)/, "", text) }
     held != "" && text ~ /^(\t|  )/ { sub(/^[ \t]+/, "", text); held = held " " text; next }
