@@ -90,9 +90,11 @@ public final class Change {
                   target.removeLeftovers(true);
                 }
               });
-          if (target.hasUnverifiedChange(operated.operator())) {
+          Optional<Supplier<String>> pending =
+              target.pendingChecks(planned.plan(), operated.operator());
+          if (pending.isPresent()) {
             try (RunLock _ = locking.acquire(holder("none"))) {
-              verifyEarlierChange(target, planned.plan());
+              runChecks(pending.get());
             }
           }
           return idle(target, planned.plan());
@@ -170,12 +172,10 @@ public final class Change {
       Plan plan = asItIsNow(target, planned.plan());
       if (plan.steps().isEmpty()) {
         target.removeLeftovers(true);
-        if (target.hasUnverifiedChange(operator)) {
-          verifyEarlierChange(target, plan);
-        }
+        target.pendingChecks(plan, operator).ifPresent(Change::runChecks);
         return idle(target, plan);
       }
-      boolean resumes = target.hasUnverifiedChange(operator);
+      boolean resumes = target.pendingChecks(plan, operator).isPresent();
       run.begin(target.hosts().spec(), plan, target.diagram());
       browser.show(Routes.of(run.id()), output.people());
       Target.Outcome outcome = target.run(run, plan, lock, options, operator);
@@ -186,18 +186,17 @@ public final class Change {
               && outcome.proof().result().outcome() != Event.Outcome.INTERRUPTED;
       int exitCode = run.end(outcome.proof(), outcome.reader(), options.verbose(), lock::lost);
       // The steps that were left may have been harmless, and so without a final check.
-      if (exitCode == ExitCode.OK && resumes && target.hasUnverifiedChange(operator)) {
-        verifyEarlierChange(target, plan);
+      if (exitCode == ExitCode.OK && resumes) {
+        target.pendingChecks(plan, operator).ifPresent(Change::runChecks);
       }
       return ended(target, exitCode);
     }
   }
 
-  private void verifyEarlierChange(Target target, Plan plan) {
+  private static void runChecks(Supplier<String> checks) {
     System.err.println(
         "Note: checking the cluster, because the last run ended before its checks had passed");
-    System.err.println(
-        "Note: " + Columns.clean(target.verifyEarlierChange(plan, operated.operator())));
+    System.err.println("Note: " + Columns.clean(checks.get()));
   }
 
   private static int idle(Target target, Plan plan) {

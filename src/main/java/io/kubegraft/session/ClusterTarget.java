@@ -213,12 +213,13 @@ final class ClusterTarget<F> extends Target {
   }
 
   @Override
-  boolean hasUnverifiedChange(Operator operator) {
-    return BaselineStore.in(session.cluster().api()).load(RunChecks.command(operator)).isPresent();
+  Optional<Supplier<String>> pendingChecks(Plan plan, Operator operator) {
+    return BaselineStore.in(session.cluster().api())
+        .load(RunChecks.command(operator))
+        .map(_ -> () -> verifyEarlierChange(plan, operator));
   }
 
-  @Override
-  String verifyEarlierChange(Plan plan, Operator operator) {
+  private String verifyEarlierChange(Plan plan, Operator operator) {
     EndpointSurvey behind = EndpointSurvey.of(session, state(), List.of());
     try (RunChecks checks = RunChecks.of(session, plan, state(), policy, behind, operator)) {
       return checks.checks().verifyAtEnd((_, _, _) -> {});

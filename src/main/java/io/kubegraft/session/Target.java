@@ -33,16 +33,10 @@ public abstract sealed class Target implements AutoCloseable permits ClusterTarg
   /// @param idle whether no step follows
   void removeLeftovers(boolean idle) {}
 
-  /// Whether an earlier run of this command ended before the cluster checks had passed.
-  boolean hasUnverifiedChange(Operator operator) {
-    return false;
-  }
-
-  /// Runs those checks. It is called behind the lock, for a plan without a final check.
-  ///
-  /// @return the result, for the operator
-  String verifyEarlierChange(Plan plan, Operator operator) {
-    throw new IllegalStateException("only a cluster with an API is checked");
+  /// The cluster checks that an earlier run of this command has left to do, if any. They need the
+  /// lock, and return their result for the operator.
+  Optional<Supplier<String>> pendingChecks(Plan plan, Operator operator) {
+    return Optional.empty();
   }
 
   /// Runs the steps, and reads the cluster once more.

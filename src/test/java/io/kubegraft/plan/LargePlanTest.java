@@ -96,6 +96,7 @@ class LargePlanTest {
         new Resources(100, 64L << 20, 1),
         Set.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        List.of());
   }
 }

@@ -164,7 +164,8 @@ class RemovalTest {
             Resources.NONE,
             Set.of(),
             Map.of(),
-            Set.of()));
+            Set.of(),
+            List.of()));
 
     Plan plan = plan("k8s-node5", "k8s-node6");
 
@@ -193,7 +194,8 @@ class RemovalTest {
             Resources.NONE,
             Set.of(),
             Map.of(),
-            Set.of()));
+            Set.of(),
+            List.of()));
 
     assertThat(plan("k8s-node6").disruptions()).isEmpty();
     assertThat(plan("k8s-node6").leftOut()).isEmpty();
@@ -391,7 +393,8 @@ class RemovalTest {
             needs,
             Set.of(),
             labels,
-            labels.containsKey("kubernetes.io/hostname") ? Set.of(node) : Set.of()));
+            labels.containsKey("kubernetes.io/hostname") ? Set.of(node) : Set.of(),
+            List.of()));
   }
 
   private static RemovalRequest leavers(

@@ -160,7 +160,8 @@ class UpgradeStopsTest {
             new Resources(10, 1, 1),
             Set.of(),
             Map.of(),
-            Set.of()));
+            Set.of(),
+            List.of()));
 
     Plan plan = world.plan("1.36");
 

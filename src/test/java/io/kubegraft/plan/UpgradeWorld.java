@@ -344,6 +344,7 @@ public final class UpgradeWorld {
         new Resources(10, gibibytes << 30, 1),
         Set.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        List.of());
   }
 }

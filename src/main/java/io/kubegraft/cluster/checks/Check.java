@@ -36,10 +36,6 @@ public record Check(Kind kind, String via, String target) {
       return id;
     }
 
-    public String title() {
-      return title;
-    }
-
     public static Optional<Kind> withId(String id) {
       return Stream.of(values()).filter(kind -> kind.id.equals(id)).findFirst();
     }

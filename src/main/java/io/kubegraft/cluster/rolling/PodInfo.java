@@ -46,26 +46,6 @@ public record PodInfo(
     affinity = List.copyOf(affinity);
   }
 
-  /// A pod without a required node affinity.
-  public PodInfo(
-      String namespace,
-      String name,
-      String id,
-      String node,
-      Optional<Owner> owner,
-      boolean mirror,
-      boolean ended,
-      List<String> claims,
-      List<String> scratch,
-      Resources needs,
-      Set<String> tolerates,
-      Map<String, String> selector,
-      Set<String> nodes) {
-    this(
-        namespace, name, id, node, owner, mirror, ended, claims, scratch, needs, tolerates,
-        selector, nodes, List.of());
-  }
-
   /// @param kind such as ReplicaSet
   public record Owner(String kind, String name) {
     /// The name that people use: a Deployment's rather than its ReplicaSet's.

@@ -110,10 +110,8 @@ record ApiServerPod(ControlPlanes planes, Host host, Duration limit) implements 
 
   @Override
   public Next next() {
-    return Next.on(
-            host.name(),
-            "journalctl -u kubelet -n 30; tail -n 30"
-                + " /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log")
+    return new StaticPod(host, StaticPod.API_SERVER)
+        .logCommand()
         .as("the old manifest is /etc/kubernetes/kube-apiserver.yaml.*~");
   }
 }

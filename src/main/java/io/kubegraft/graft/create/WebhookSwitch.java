@@ -101,10 +101,6 @@ public record WebhookSwitch(Host host, Supplier<Health> ready) implements Static
 
   @Override
   public Next next() {
-    return Next.on(
-            host.name(),
-            "journalctl -u kubelet -n 30; tail -n 30"
-                + " /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log")
-        .thenApply();
+    return pod().logCommand().thenApply();
   }
 }

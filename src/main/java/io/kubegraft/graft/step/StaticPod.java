@@ -216,6 +216,14 @@ public record StaticPod(Host host, String name) {
     return rollout.missing(rollout.manifest().text());
   }
 
+  /// Shows an operator why it does not start.
+  public Next logCommand() {
+    return Next.on(
+        host.name(),
+        "journalctl -u kubelet -n 30; tail -n 30 /var/log/pods/kube-system_%s-*/%s/*.log"
+            .formatted(name, name));
+  }
+
   /// The newest first. A kubelet begins a file for each start.
   public List<String> logFiles() {
     return host.run(script("list the logs of " + name).then("pod_logs \"$component\""), LIMIT)

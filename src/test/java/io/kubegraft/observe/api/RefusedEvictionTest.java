@@ -27,7 +27,8 @@ class RefusedEvictionTest {
           Resources.NONE,
           Set.of(),
           Map.of(),
-          Set.of());
+          Set.of(),
+          List.of());
 
   /// @param cause reason and message of the first cause
   private static RefusedEviction refused(int code, String message, String... cause) {

@@ -309,7 +309,8 @@ class RoundsTest {
         new Resources(0, 0, 1),
         Set.of(),
         Map.of(),
-        Set.of());
+        Set.of(),
+        List.of());
   }
 
   private static String notes(Plan plan) {

@@ -342,7 +342,8 @@ class ReconfigurePlanTest {
             Resources.NONE,
             Set.of(),
             Map.of(),
-            Set.of()));
+            Set.of(),
+            List.of()));
     Plan plan = plan("kubelet_cpu_manager_policy: static");
     assertThat(plan.leftOut())
         .singleElement()

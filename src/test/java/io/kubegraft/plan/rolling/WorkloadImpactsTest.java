@@ -49,7 +49,8 @@ class WorkloadImpactsTest {
               POD,
               traits.contains("tolerant") ? Set.of("*") : Set.of(),
               Map.of(),
-              traits.contains("pinned") ? Set.of(node) : Set.of()));
+              traits.contains("pinned") ? Set.of(node) : Set.of(),
+              List.of()));
     }
     Workload shop =
         new Workload(
